@@ -159,6 +159,7 @@ class ConventionsTest {
                         "dev.anvil.libp2p.host",
                         "dev.anvil.libp2p.gossip",
                         "dev.anvil.cli..",
+                        "dev.anvil.client..",
                         "dev.anvil.standalone..")))
                 .should()
                 .callMethod(Instant.class, "now")

@@ -83,7 +83,7 @@ class LayersTest {
     void protobufTypesStayInTheirPackages() {
         noClasses()
                 .that(AnvilClasses.HAND_WRITTEN)
-                .and(not(in("..rpc..", "..peer..", "dev.anvil.gateway.grpc..")))
+                .and(not(in("..rpc..", "..peer..", "dev.anvil.gateway.grpc..", "dev.anvil.client..")))
                 .should()
                 .dependOnClassesThat(AnvilClasses.GENERATED_TYPES)
                 .because("a change of a contract must not affect the features")

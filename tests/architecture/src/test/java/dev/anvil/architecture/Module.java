@@ -19,6 +19,8 @@ enum Module {
     LIBP2P,
     BLOB,
     CATALOGUE,
+    POLICY,
+    CLIENT,
     METADATA,
     STORAGE,
     MEMBERSHIP,
@@ -29,22 +31,22 @@ enum Module {
     STANDALONE;
 
     private static final Set<Module> LIBRARIES =
-            EnumSet.of(MODEL, ERASURE, CHECKSUM, PLACEMENT, RUNTIME, BLOB, CATALOGUE);
+            EnumSet.of(MODEL, ERASURE, CHECKSUM, PLACEMENT, RUNTIME, BLOB, CATALOGUE, POLICY);
 
     Set<Module> permittedModules() {
         return switch (this) {
             // These modules do not depend on other modules.
             case MODEL, NATIVECODE, LIBP2P -> EnumSet.noneOf(Module.class);
             case ERASURE, CHECKSUM -> EnumSet.of(NATIVECODE);
-            case PLACEMENT, RUNTIME -> EnumSet.of(MODEL);
+            case PLACEMENT, RUNTIME, POLICY -> EnumSet.of(MODEL);
+            case CLIENT -> EnumSet.of(MODEL, PLACEMENT);
             case BLOB -> EnumSet.of(MODEL, ERASURE, PLACEMENT, RUNTIME);
             case CATALOGUE -> EnumSet.of(MODEL, RUNTIME);
             // Services do not depend on each other.
             case METADATA, STORAGE, GC, GATEWAY -> LIBRARIES;
             case MEMBERSHIP -> EnumSet.of(MODEL, RUNTIME, LIBP2P);
-            case CLI -> EnumSet.of(MODEL, PLACEMENT, RUNTIME);
-            // The client of the gateway's gRPC API belongs to the CLI.
-            case CONSOLE -> EnumSet.of(MODEL, RUNTIME, CLI);
+            case CLI -> EnumSet.of(MODEL, PLACEMENT, RUNTIME, CLIENT);
+            case CONSOLE -> EnumSet.of(MODEL, RUNTIME, CLIENT);
             case STANDALONE -> EnumSet.complementOf(EnumSet.of(STANDALONE));
         };
     }
@@ -52,8 +54,19 @@ enum Module {
     /** Returns whether the module may use the contracts at all. Another rule restricts the packages. */
     boolean mayUseContracts() {
         return switch (this) {
-            case MODEL, NATIVECODE, ERASURE, CHECKSUM, PLACEMENT, LIBP2P -> false;
-            case RUNTIME, BLOB, CATALOGUE, METADATA, STORAGE, MEMBERSHIP, GC, GATEWAY, CLI, CONSOLE, STANDALONE -> true;
+            case MODEL, NATIVECODE, ERASURE, CHECKSUM, PLACEMENT, LIBP2P, POLICY -> false;
+            case RUNTIME,
+                    BLOB,
+                    CATALOGUE,
+                    CLIENT,
+                    METADATA,
+                    STORAGE,
+                    MEMBERSHIP,
+                    GC,
+                    GATEWAY,
+                    CLI,
+                    CONSOLE,
+                    STANDALONE -> true;
         };
     }
 
