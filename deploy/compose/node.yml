@@ -17,7 +17,7 @@ services:
       # `anvil admin` uses port 50051, which other hosts may reach. Set it to false if you do not need it.
       ANVIL_ADMIN_API: ${ANVIL_ADMIN_API:-true}
       # The process listens on all interfaces of the container. Other hosts use the address of the host.
-      MANAGEMENT_BIND_ADDR: 0.0.0.0:50052
+      MANAGEMENT_BIND_ADDR: 0.0.0.0:20052
       QUIC_BIND_ADDR: /ip4/0.0.0.0/udp/7443/quic-v1
       ANVIL_STORAGE_PORT: "50071"
       PUBLIC_ADDRS: /ip4/${HOST_IP:?the address of this host}/udp/7443/quic-v1
@@ -35,7 +35,7 @@ services:
       # The storage service, for the gateways on other hosts.
       - "50071:50071"
       # Health and metrics, only for this host.
-      - "127.0.0.1:50052:50052"
+      - "127.0.0.1:20052:20052"
     volumes:
       - anvil:/data
     tmpfs:

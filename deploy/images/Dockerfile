@@ -38,7 +38,7 @@ COPY --from=unpacked /unpacked/app/lib /app/lib
 COPY --from=unpacked /unpacked/service-own.jar /app/service.jar
 USER 10001:10001
 # Set this argument if the service uses another management port.
-ARG MANAGEMENT_PORT=50052
+ARG MANAGEMENT_PORT=20052
 ENV HEALTH_URL=http://127.0.0.1:${MANAGEMENT_PORT}/actuator/health/readiness
 HEALTHCHECK --interval=15s --timeout=10s --start-period=3m CMD ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto", "-cp", "/app/service.jar", "dev.anvil.runtime.health.ReadinessProbeCommand"]
 # The Vector API is only used if ISA-L does not work on this machine.
@@ -71,7 +71,7 @@ FROM all AS anvil
 LABEL org.opencontainers.image.title="anvil"
 COPY --from=trained /tmp/service.aot /tmp/console.aot /app/
 ENV ANVIL_DATA=/data HTTP_BIND_ADDR=0.0.0.0:9000 GRPC_BIND_ADDR=0.0.0.0:50051 CONSOLE_BIND_ADDR=0.0.0.0:9001 \
-    HEALTH_URL=http://127.0.0.1:50052/actuator/health/readiness
+    HEALTH_URL=http://127.0.0.1:20052/actuator/health/readiness
 HEALTHCHECK --interval=15s --timeout=10s --start-period=3m CMD curl -fsS -o /dev/null "$HEALTH_URL"
 VOLUME /data
 EXPOSE 9000 9001

@@ -11,20 +11,20 @@ scrape_configs:
   - job_name: anvil-gateway
     metrics_path: /actuator/prometheus
     static_configs:
-      - targets: [gateway-1.internal:50052, gateway-2.internal:50052]
+      - targets: [gateway-1.internal:20052, gateway-2.internal:20052]
   - job_name: anvil-metadata
     metrics_path: /actuator/prometheus
     static_configs:
-      - targets: [metadata-1.internal:50062]
+      - targets: [metadata-1.internal:20062]
   - job_name: anvil-storage
     metrics_path: /actuator/prometheus
     static_configs:
-      - targets: [storage-1.internal:50072]
+      - targets: [storage-1.internal:20072]
   - job_name: anvil-membership
     metrics_path: /actuator/prometheus
     static_configs:
-      - targets: [membership-1.internal:50082]
+      - targets: [membership-1.internal:20082]
   - job_name: anvil-gc-worker
     metrics_path: /actuator/prometheus
     static_configs:
-      - targets: [worker-1.internal:50092]
+      - targets: [worker-1.internal:20092]

@@ -41,7 +41,7 @@ server:
 management:
   server:
     address: ${ANVIL_GATEWAY_MANAGEMENT_BIND:0.0.0.0}
-    port: ${ANVIL_GATEWAY_MANAGEMENT_PORT:50052}
+    port: ${ANVIL_GATEWAY_MANAGEMENT_PORT:20052}
   endpoint:
     health:
       group:

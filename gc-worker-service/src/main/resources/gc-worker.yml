@@ -15,7 +15,7 @@ spring:
 
 server:
   address: ${ANVIL_GC_WORKER_BIND:0.0.0.0}
-  port: ${ANVIL_GC_WORKER_MANAGEMENT_PORT:50092}
+  port: ${ANVIL_GC_WORKER_MANAGEMENT_PORT:20092}
   shutdown: graceful
 
 management:

@@ -22,7 +22,7 @@ spring:
 
 server:
   address: ${ANVIL_MEMBERSHIP_BIND:0.0.0.0}
-  port: ${ANVIL_MEMBERSHIP_MANAGEMENT_PORT:50082}
+  port: ${ANVIL_MEMBERSHIP_MANAGEMENT_PORT:20082}
   shutdown: graceful
 
 anvil:

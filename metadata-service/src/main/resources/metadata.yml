@@ -19,7 +19,7 @@ spring:
 
 server:
   address: ${ANVIL_METADATA_BIND:0.0.0.0}
-  port: ${ANVIL_METADATA_MANAGEMENT_PORT:50062}
+  port: ${ANVIL_METADATA_MANAGEMENT_PORT:20062}
   shutdown: graceful
 
 management:

@@ -19,7 +19,7 @@ spring:
 
 server:
   address: ${ANVIL_STORAGE_BIND:0.0.0.0}
-  port: ${ANVIL_STORAGE_MANAGEMENT_PORT:50072}
+  port: ${ANVIL_STORAGE_MANAGEMENT_PORT:20072}
   shutdown: graceful
 
 management:

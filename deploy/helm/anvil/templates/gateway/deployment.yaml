@@ -77,7 +77,7 @@ spec:
           ports:
             - { name: api, containerPort: 50051 }
             - { name: s3, containerPort: 9000 }
-            - { name: management, containerPort: 50052 }
+            - { name: management, containerPort: 20052 }
           {{- include "anvil.probes" . | nindent 10 }}
           resources: {{- toYaml $v.resources | nindent 12 }}
           volumeMounts:

@@ -28,4 +28,4 @@ spec:
   publishNotReadyAddresses: true
   selector: {{- include "anvil.selector" $c | nindent 4 }}
   ports:
-    - { name: management, port: 50052, targetPort: management }
+    - { name: management, port: 20052, targetPort: management }

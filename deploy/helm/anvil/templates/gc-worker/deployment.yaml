@@ -39,7 +39,7 @@ spec:
             - name: ANVIL_WORKER_CONCURRENCY
               value: {{ $v.concurrency | quote }}
           ports:
-            - { name: management, containerPort: 50092 }
+            - { name: management, containerPort: 20092 }
           {{- include "anvil.probes" . | nindent 10 }}
           resources: {{- toYaml $v.resources | nindent 12 }}
           volumeMounts:

@@ -12,4 +12,4 @@ spec:
   publishNotReadyAddresses: true
   selector: {{- include "anvil.selector" $c | nindent 4 }}
   ports:
-    - { name: management, port: 50092, targetPort: management }
+    - { name: management, port: 20092, targetPort: management }

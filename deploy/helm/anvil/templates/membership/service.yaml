@@ -13,5 +13,5 @@ spec:
   selector: {{- include "anvil.selector" $c | nindent 4 }}
   ports:
     - { name: grpc, port: 50081, targetPort: grpc }
-    - { name: management, port: 50082, targetPort: management }
+    - { name: management, port: 20082, targetPort: management }
     - { name: gossip, port: 7443, targetPort: gossip, protocol: UDP }

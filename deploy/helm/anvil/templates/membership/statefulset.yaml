@@ -46,7 +46,7 @@ spec:
               value: "false"
           ports:
             - { name: grpc, containerPort: 50081 }
-            - { name: management, containerPort: 50082 }
+            - { name: management, containerPort: 20082 }
             - { name: gossip, containerPort: 7443, protocol: UDP }
           {{- include "anvil.probes" . | nindent 10 }}
           resources: {{- toYaml $v.resources | nindent 12 }}

@@ -53,7 +53,7 @@ spec:
                   key: admin-client-secret
           ports:
             - { name: grpc, containerPort: 50061 }
-            - { name: management, containerPort: 50062 }
+            - { name: management, containerPort: 20062 }
           {{- include "anvil.probes" . | nindent 10 }}
           resources: {{- toYaml $v.resources | nindent 12 }}
           volumeMounts:

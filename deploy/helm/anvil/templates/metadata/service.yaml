@@ -12,4 +12,4 @@ spec:
   selector: {{- include "anvil.selector" $c | nindent 4 }}
   ports:
     - { name: grpc, port: 50061, targetPort: grpc }
-    - { name: management, port: 50062, targetPort: management }
+    - { name: management, port: 20062, targetPort: management }

@@ -9,7 +9,7 @@
 {{- if eq .Values.postgresql.mode "bundled" }}
 {{- $_ := set $callers "postgres" (list (dict "ports" (list 5432) "from" (list "metadata"))) }}
 {{- end }}
-{{- $management := dict "gateway" 50052 "metadata" 50062 "membership" 50082 "storage" 50072 "gc-worker" 50092 }}
+{{- $management := dict "gateway" 20052 "metadata" 20062 "membership" 20082 "storage" 20072 "gc-worker" 20092 }}
 {{- range $component, $rules := $callers }}
 {{- $c := dict "root" $ "component" $component }}
 ---

@@ -13,4 +13,4 @@ spec:
   selector: {{- include "anvil.selector" $c | nindent 4 }}
   ports:
     - { name: grpc, port: 50071, targetPort: grpc }
-    - { name: management, port: 50072, targetPort: management }
+    - { name: management, port: 20072, targetPort: management }

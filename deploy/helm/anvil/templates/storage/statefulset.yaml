@@ -99,7 +99,7 @@ spec:
               value: {{ range $i := until (int $v.drives.count) }}{{ if $i }},{{ end }}/drives/{{ add1 $i }}{{ end }}
           ports:
             - { name: grpc, containerPort: 50071 }
-            - { name: management, containerPort: 50072 }
+            - { name: management, containerPort: 20072 }
           {{- include "anvil.probes" $ | nindent 10 }}
           resources: {{- toYaml $v.resources | nindent 12 }}
           volumeMounts:

@@ -24,7 +24,7 @@ spec:
         - { port: 50051, protocol: TCP }
     # Probes come from the kubelet on the same node, which network policies do not block.
     - ports:
-        - { port: 50052, protocol: TCP }
+        - { port: 20052, protocol: TCP }
 ---
 # Source: anvil/templates/network/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -48,7 +48,7 @@ spec:
   ingress:
     # Probes come from the kubelet on the same node, which network policies do not block.
     - ports:
-        - { port: 50092, protocol: TCP }
+        - { port: 20092, protocol: TCP }
 ---
 # Source: anvil/templates/network/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -103,7 +103,7 @@ spec:
         - { port: 7443, protocol: UDP }
     # Probes come from the kubelet on the same node, which network policies do not block.
     - ports:
-        - { port: 50082, protocol: TCP }
+        - { port: 20082, protocol: TCP }
 ---
 # Source: anvil/templates/network/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -140,7 +140,7 @@ spec:
               app.kubernetes.io/component: gc-worker
     # Probes come from the kubelet on the same node, which network policies do not block.
     - ports:
-        - { port: 50062, protocol: TCP }
+        - { port: 20062, protocol: TCP }
 ---
 # Source: anvil/templates/network/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -177,7 +177,7 @@ spec:
               app.kubernetes.io/component: gc-worker
     # Probes come from the kubelet on the same node, which network policies do not block.
     - ports:
-        - { port: 50072, protocol: TCP }
+        - { port: 20072, protocol: TCP }
 ---
 # Source: anvil/templates/every-service.yaml
 apiVersion: policy/v1
@@ -394,7 +394,7 @@ spec:
     app.kubernetes.io/instance: anvil
     app.kubernetes.io/component: gateway
   ports:
-    - { name: management, port: 50052, targetPort: management }
+    - { name: management, port: 20052, targetPort: management }
 ---
 # Source: anvil/templates/gc-worker/service.yaml
 # Only for metrics. Workers have no gRPC services.
@@ -418,7 +418,7 @@ spec:
     app.kubernetes.io/instance: anvil
     app.kubernetes.io/component: gc-worker
   ports:
-    - { name: management, port: 50092, targetPort: management }
+    - { name: management, port: 20092, targetPort: management }
 ---
 # Source: anvil/templates/membership/service.yaml
 apiVersion: v1
@@ -443,7 +443,7 @@ spec:
     app.kubernetes.io/component: membership
   ports:
     - { name: grpc, port: 50081, targetPort: grpc }
-    - { name: management, port: 50082, targetPort: management }
+    - { name: management, port: 20082, targetPort: management }
     - { name: gossip, port: 7443, targetPort: gossip, protocol: UDP }
 ---
 # Source: anvil/templates/metadata/service.yaml
@@ -468,7 +468,7 @@ spec:
     app.kubernetes.io/component: metadata
   ports:
     - { name: grpc, port: 50061, targetPort: grpc }
-    - { name: management, port: 50062, targetPort: management }
+    - { name: management, port: 20062, targetPort: management }
 ---
 # Source: anvil/templates/storage/service.yaml
 apiVersion: v1
@@ -493,7 +493,7 @@ spec:
     app.kubernetes.io/component: storage
   ports:
     - { name: grpc, port: 50071, targetPort: grpc }
-    - { name: management, port: 50072, targetPort: management }
+    - { name: management, port: 20072, targetPort: management }
 ---
 # Source: anvil/templates/gateway/deployment.yaml
 apiVersion: apps/v1
@@ -621,7 +621,7 @@ spec:
           ports:
             - { name: api, containerPort: 50051 }
             - { name: s3, containerPort: 9000 }
-            - { name: management, containerPort: 50052 }
+            - { name: management, containerPort: 20052 }
           startupProbe:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 2
@@ -748,7 +748,7 @@ spec:
             - name: ANVIL_WORKER_CONCURRENCY
               value: "16"
           ports:
-            - { name: management, containerPort: 50092 }
+            - { name: management, containerPort: 20092 }
           startupProbe:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 2
@@ -895,7 +895,7 @@ spec:
                   key: admin-client-secret
           ports:
             - { name: grpc, containerPort: 50061 }
-            - { name: management, containerPort: 50062 }
+            - { name: management, containerPort: 20062 }
           startupProbe:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 2
@@ -1031,7 +1031,7 @@ spec:
               value: "false"
           ports:
             - { name: grpc, containerPort: 50081 }
-            - { name: management, containerPort: 50082 }
+            - { name: management, containerPort: 20082 }
             - { name: gossip, containerPort: 7443, protocol: UDP }
           startupProbe:
             httpGet: { path: /actuator/health/liveness, port: management }
@@ -1178,7 +1178,7 @@ spec:
               value: /drives/1,/drives/2
           ports:
             - { name: grpc, containerPort: 50071 }
-            - { name: management, containerPort: 50072 }
+            - { name: management, containerPort: 20072 }
           startupProbe:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 2
@@ -1333,7 +1333,7 @@ spec:
               value: /drives/1,/drives/2
           ports:
             - { name: grpc, containerPort: 50071 }
-            - { name: management, containerPort: 50072 }
+            - { name: management, containerPort: 20072 }
           startupProbe:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 2
@@ -1488,7 +1488,7 @@ spec:
               value: /drives/1,/drives/2
           ports:
             - { name: grpc, containerPort: 50071 }
-            - { name: management, containerPort: 50072 }
+            - { name: management, containerPort: 20072 }
           startupProbe:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 2

@@ -45,7 +45,7 @@ class InstanceStatusTest {
                 "./anvil-data",
                 "127.0.0.1:50051",
                 "127.0.0.1:9000",
-                "http://127.0.0.1:50052",
+                "http://127.0.0.1:20052",
                 "local",
                 "",
                 List.of(new InstanceStatus.Service("gateway", "127.0.0.1:50051", "ready")),

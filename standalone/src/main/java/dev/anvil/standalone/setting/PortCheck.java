@@ -26,7 +26,7 @@ public final class PortCheck {
 
     /**
      * Returns the address, with a free port if the port is 0. Waits for a port that only an outgoing connection of
-     * another program has used: the default ports are in the range from which Linux chooses theirs.
+     * another program has used: the default port of the API is in the range from which Linux chooses theirs.
      *
      * @param progress receives a message if it has to wait
      */
@@ -44,7 +44,8 @@ public final class PortCheck {
                 }
                 if (first) {
                     progress.accept("waiting up to a minute for port " + requested.port()
-                            + ", which a closed connection still uses; " + option + " HOST:PORT chooses another");
+                            + ", which an outgoing connection has used; " + option
+                            + " HOST:PORT chooses another, and net.ipv4.ip_local_reserved_ports prevents it");
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
             }

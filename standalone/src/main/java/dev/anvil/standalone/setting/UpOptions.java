@@ -48,7 +48,7 @@ public final class UpOptions {
     @Option(
             names = "--management",
             paramLabel = "HOST:PORT",
-            description = "The address of health checks and metrics (default: 127.0.0.1:50052). MANAGEMENT_BIND_ADDR")
+            description = "The address of health checks and metrics (default: 127.0.0.1:20052). MANAGEMENT_BIND_ADDR")
     @Nullable
     String management;
 

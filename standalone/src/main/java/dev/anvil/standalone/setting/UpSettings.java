@@ -70,7 +70,7 @@ public record UpSettings(
                 network,
                 network.map(address -> address.reachable(api)).orElse(api),
                 network.map(address -> address.reachable(s3)).orElse(s3),
-                address(management, 50_052),
+                address(management, 20_052),
                 management.isPresent(),
                 console.filter(setting -> setting.value().equals(OFF)).isPresent()
                         ? Optional.empty()

@@ -29,6 +29,7 @@ class PortCheckTest {
                     throw new IllegalStateException(message);
                 }))
                 .hasMessage("waiting up to a minute for port " + address.port()
-                        + ", which a closed connection still uses; --api HOST:PORT chooses another");
+                        + ", which an outgoing connection has used; --api HOST:PORT chooses another, and"
+                        + " net.ipv4.ip_local_reserved_ports prevents it");
     }
 }

@@ -45,7 +45,7 @@ class UpSettingsTest {
         UpSettings settings = read(Map.of());
         assertThat(settings.api()).isEqualTo(new HostPort("127.0.0.1", 50_051));
         assertThat(settings.s3()).isEqualTo(new HostPort("127.0.0.1", 9_000));
-        assertThat(settings.management()).isEqualTo(new HostPort("127.0.0.1", 50_052));
+        assertThat(settings.management()).isEqualTo(new HostPort("127.0.0.1", 20_052));
         assertThat(settings.cluster().listen()).hasToString("/ip4/127.0.0.1/udp/7443/quic-v1");
         assertThat(settings.drives()).isEqualTo(6);
         assertThat(settings.databases()).isEmpty();
@@ -176,7 +176,7 @@ class UpSettingsTest {
     void managementPortIsReplacedIfItWasNotSetExplicitly() throws IOException {
         try (ServerSocket taken = new ServerSocket()) {
             try {
-                taken.bind(new InetSocketAddress("127.0.0.1", 50_052));
+                taken.bind(new InetSocketAddress("127.0.0.1", 20_052));
             } catch (BindException e) {
                 assertThat(e).as("another process may use the port").hasMessageContaining("in use");
             }
@@ -184,12 +184,12 @@ class UpSettingsTest {
                             .withFreePorts(_ -> {})
                             .management()
                             .port())
-                    .isNotEqualTo(50_052)
+                    .isNotEqualTo(20_052)
                     .isPositive();
-            assertThatThrownBy(() -> read(Map.of("MANAGEMENT_BIND_ADDR", "127.0.0.1:50052"), "--roles", "membership")
+            assertThatThrownBy(() -> read(Map.of("MANAGEMENT_BIND_ADDR", "127.0.0.1:20052"), "--roles", "membership")
                             .withFreePorts(_ -> {}))
                     .isInstanceOf(InvalidSettingException.class)
-                    .hasMessageContaining("port 50052 is already in use");
+                    .hasMessageContaining("port 20052 is already in use");
         }
     }
 

@@ -50,12 +50,12 @@ class MonitoringIT {
                     own,
                     file("prometheus.yml")
                             .replace(
-                                    "gateway-1.internal:50052, gateway-2.internal:50052",
+                                    "gateway-1.internal:20052, gateway-2.internal:20052",
                                     scraped(suite, ServiceKind.GATEWAY))
-                            .replace("metadata-1.internal:50062", scraped(suite, ServiceKind.METADATA))
-                            .replace("storage-1.internal:50072", scraped(suite, ServiceKind.STORAGE))
-                            .replace("membership-1.internal:50082", scraped(suite, ServiceKind.MEMBERSHIP))
-                            .replace("worker-1.internal:50092", scraped(suite, ServiceKind.WORKER)));
+                            .replace("metadata-1.internal:20062", scraped(suite, ServiceKind.METADATA))
+                            .replace("storage-1.internal:20072", scraped(suite, ServiceKind.STORAGE))
+                            .replace("membership-1.internal:20082", scraped(suite, ServiceKind.MEMBERSHIP))
+                            .replace("worker-1.internal:20092", scraped(suite, ServiceKind.WORKER)));
         }
     }
 
@@ -75,7 +75,7 @@ class MonitoringIT {
                     own,
                     all.substring(0, all.indexOf("  - job_name: anvil-metadata"))
                             .replace(
-                                    "gateway-1.internal:50052, gateway-2.internal:50052",
+                                    "gateway-1.internal:20052, gateway-2.internal:20052",
                                     URI.create(suite.value("ANVIL_MANAGEMENT")).getAuthority()));
         }
     }

@@ -158,7 +158,7 @@ class ComposeIT {
                 "",
                 "      - \"50071:50071\"\n",
                 "",
-                "127.0.0.1:50052:",
+                "127.0.0.1:20052:",
                 "127.0.0.1:" + Commands.freePort() + ":",
                 "    restart: unless-stopped\n",
                 "    restart: unless-stopped\n    networks:\n      default:\n        ipv4_address: " + address + "\n",

@@ -19,7 +19,7 @@ public final class ReadinessProbeCommand {
     private ReadinessProbeCommand() {}
 
     public static void main(String[] arguments) {
-        String url = System.getenv().getOrDefault("HEALTH_URL", "http://127.0.0.1:50052/actuator/health/readiness");
+        String url = System.getenv().getOrDefault("HEALTH_URL", "http://127.0.0.1:20052/actuator/health/readiness");
         String statusLine;
         try {
             statusLine = readStatusLine(URI.create(url));
