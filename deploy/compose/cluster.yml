@@ -4,6 +4,9 @@
 #   docker compose --env-file deploy/compose/cluster.env -f deploy/compose/cluster.yml up -d
 #   docker compose ... up -d --scale gateway=4 --scale gc-worker=3
 #
+# Clients use 127.0.0.1:9000 (S3) and 127.0.0.1:50051 (gRPC). The console is at 127.0.0.1:9001, and the administration
+# API only at 127.0.0.1:9051.
+#
 # Services can start in any order, because each waits for those that it needs. The conditions below only avoid warnings
 # in the first lines of the logs.
 
@@ -20,7 +23,16 @@ x-common: &common
   REGION: ${REGION:-us-east-1}
   ANVIL_CLUSTER_SECRET: ${ANVIL_CLUSTER_SECRET:?set it in cluster.env}
   ANVIL_LOG_FORMAT: ${ANVIL_LOG_FORMAT:-}
+  ANVIL_LOG_LEVEL: ${ANVIL_LOG_LEVEL:-}
   JDK_JAVA_OPTIONS: ${JDK_JAVA_OPTIONS:--Xmx384m -XX:MaxDirectMemorySize=256m}
+
+x-gateway: &gateway
+  <<: *common
+  METADATA_ADDRS: metadata:50061
+  MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
+  JWT_SECRET: ${JWT_SECRET:?set it in cluster.env}
+  ANVIL_SECRET_ENCRYPTION_KEY: ${ANVIL_SECRET_ENCRYPTION_KEY:?set it in cluster.env}
+  ANVIL_SHARED_CACHE_URL: redis://:${REDIS_PASSWORD}@redis:6379
 
 x-postgres: &postgres
   image: postgres:18
@@ -57,6 +69,13 @@ services:
       interval: 2s
       timeout: 3s
       retries: 30
+
+  # The cache that gateways share. It needs no volume, and gateways work without it.
+  redis:
+    <<: *service
+    image: redis:8
+    user: redis
+    command: [redis-server, --requirepass, "${REDIS_PASSWORD:?set it in cluster.env}", --save, "", --maxmemory, 128mb, --maxmemory-policy, allkeys-lru]
 
   membership-1:
     <<: *service
@@ -102,6 +121,7 @@ services:
     image: ${ANVIL_IMAGES:-localhost/anvil}/metadata-service:${ANVIL_TAG:-0.1.0}
     environment:
       <<: *common
+      MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
       GLOBAL_DATABASE_URL: postgres://anvil:${POSTGRES_PASSWORD}@postgres-global:5432/anvil_global
       REGIONAL_DATABASE_URL: postgres://anvil:${POSTGRES_PASSWORD}@postgres-regional:5432/anvil_regional
       ANVIL_SECRET_ENCRYPTION_KEY: ${ANVIL_SECRET_ENCRYPTION_KEY:?set it in cluster.env}
@@ -189,16 +209,35 @@ services:
     <<: *service
     image: ${ANVIL_IMAGES:-localhost/anvil}/gateway-service:${ANVIL_TAG:-0.1.0}
     environment:
-      <<: *common
-      METADATA_ADDRS: metadata:50061
-      MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
-      JWT_SECRET: ${JWT_SECRET:?set it in cluster.env}
+      <<: *gateway
       ANVIL_DRAIN_DELAY: 5s
-      # The proxy below listens on the loopback interface only.
-      ANVIL_ADMIN_API: ${ANVIL_ADMIN_API:-true}
     deploy:
       replicas: 2
-    depends_on: [metadata, membership-1, membership-2, membership-3]
+    depends_on: [metadata, redis, membership-1, membership-2, membership-3]
+
+  # The management node: the only gateway with the administration API. The proxy sends it no requests.
+  admin-gateway:
+    <<: *service
+    image: ${ANVIL_IMAGES:-localhost/anvil}/gateway-service:${ANVIL_TAG:-0.1.0}
+    environment:
+      <<: *gateway
+      ANVIL_ADMIN_API: "true"
+      ANVIL_REPLICATION_CONCURRENCY: "0"
+    ports:
+      - "127.0.0.1:9051:50051"
+    depends_on: [metadata, redis, membership-1, membership-2, membership-3]
+
+  console:
+    <<: *service
+    image: ${ANVIL_IMAGES:-localhost/anvil}/console-service:${ANVIL_TAG:-0.1.0}
+    environment:
+      <<: *common
+      ANVIL_CONSOLE_S3_ENDPOINT: http://admin-gateway:9000
+      ANVIL_CONSOLE_API_ENDPOINT: http://admin-gateway:50051
+      ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT: ${ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT:-http://127.0.0.1:9000}
+    ports:
+      - "127.0.0.1:9001:9001"
+    depends_on: [admin-gateway]
 
   gc-worker:
     <<: *service

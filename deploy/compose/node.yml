@@ -26,6 +26,7 @@ services:
       BOOTSTRAP_ADDRS: ${BOOTSTRAP_ADDRS:-}
       # logstash, ecs or gelf: the log is written as JSON, for log collectors.
       ANVIL_LOG_FORMAT: ${ANVIL_LOG_FORMAT:-}
+      ANVIL_LOG_LEVEL: ${ANVIL_LOG_LEVEL:-}
       # Multicast does not leave the network of a container.
       ENABLE_MDNS: "false"
     ports:

@@ -4,8 +4,8 @@
 region: us-east-1
 
 image:
-  # The host of your registry, since the project publishes no images. `localhost` for images that were built on the
-  # nodes.
+  # ghcr.io/OWNER for the images of a release, which its packaged chart contains already. `localhost` for images that
+  # were built on the nodes.
   registry: ""
   repository: anvil
   tag: ""
@@ -77,7 +77,7 @@ gateway:
   trustedProxies: []
   # Accepts signature version 2, which boto3 still uses for presigned URLs in us-east-1.
   sigV2: true
-  # Serves the administration API on port 50051. If others can reach this port, enable it only while you need it.
+  # Serves the administration API on port 50051. If others can reach this port, use adminGateway instead.
   adminApi: false
   drainDelay: 10s
   javaOptions: -XX:MaxRAMPercentage=55 -XX:MaxDirectMemorySize=512m
@@ -96,6 +96,33 @@ gateway:
   disruptionBudget: { maxUnavailable: 1 }
   nodeSelector: {}
   tolerations: []
+
+# A management node: a further gateway for the administration API and the console, which gets no requests of clients.
+# Its other settings are those of `gateway`.
+adminGateway:
+  enabled: false
+  replicas: 1
+  javaOptions: -XX:MaxRAMPercentage=50 -XX:MaxDirectMemorySize=256m
+  resources:
+    requests: { cpu: 100m, memory: 512Mi }
+    limits: { memory: 1Gi }
+  nodeSelector: {}
+  tolerations: []
+
+# Redis, in which gateways share credentials and buckets. It reduces the queries of many gateways to the global database.
+sharedCache:
+  # none, bundled: one pod of Redis, or external: your Redis.
+  mode: none
+  bundled:
+    image: redis:8
+    # Letters and digits. Empty: random. Argo CD and `helm template` need a value.
+    password: ""
+    resources:
+      requests: { cpu: 50m, memory: 64Mi }
+      limits: { memory: 256Mi }
+  external:
+    # A Secret whose key url contains redis://[USER:PASSWORD@]HOST:PORT, or rediss:// for TLS.
+    existingSecret: ""
 
 metadata:
   replicas: 2
@@ -173,6 +200,8 @@ console:
 
 # The format of the logs: logstash, ecs or gelf for one JSON document per line; empty for plain text.
 logFormat: logstash
+# error, warn, info, debug or trace.
+logLevel: info
 
 ingress:
   enabled: false
@@ -194,6 +223,8 @@ networkPolicy:
   enabled: true
   # Clients that may connect to the gateways, in addition to the pod of `helm test`. Empty: all.
   clientsFrom: []
+  # Clients that may connect to the adminGateway, in addition to the console and `kubectl port-forward`. Empty: none.
+  adminsFrom: []
   # Clients that may connect to the management ports. Empty: all.
   monitoringFrom: []
 

@@ -23,7 +23,7 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
 {{- define "anvil.image" -}}
 {{- with .root.Values.image -}}
 {{- if not .registry }}
-{{- fail "image.registry is empty: the project publishes no images. Build and push them with `deploy/images/build REGISTRY/anvil`, then set image.registry=REGISTRY (localhost for images that were built on the nodes)" }}
+{{- fail "image.registry is empty: set it to ghcr.io/OWNER for the images of a release. Or build and push them with `deploy/images/build REGISTRY/anvil`, then set image.registry=REGISTRY (localhost for images that were built on the nodes)" }}
 {{- end -}}
 {{ .registry }}/{{ .repository }}/{{ $.service }}:{{ .tag | default $.root.Chart.AppVersion }}
 {{- end -}}
@@ -61,6 +61,8 @@ capabilities:
       key: cluster-secret
 - name: ANVIL_LOG_FORMAT
   value: {{ .root.Values.logFormat | quote }}
+- name: ANVIL_LOG_LEVEL
+  value: {{ .root.Values.logLevel | quote }}
 - name: ANVIL_DRAIN_DELAY
   value: {{ .drainDelay | default "0s" | quote }}
 - name: JDK_JAVA_OPTIONS
@@ -248,6 +250,32 @@ tolerations: {{- toYaml . | nindent 2 }}
     secretKeyRef:
       name: {{ $pg.external.existingSecret | default (printf "%s-databases" $full) }}
       key: regional-url
+{{- end }}
+{{- end -}}
+
+{{/* The components that run gateway-service, separated by commas. */}}
+{{- define "anvil.gateways" -}}
+gateway{{ if .Values.adminGateway.enabled }},admin{{ end }}
+{{- end -}}
+
+{{/* The settings of Redis, for gateways only. */}}
+{{- define "anvil.sharedCacheEnv" -}}
+{{- $cache := .Values.sharedCache -}}
+{{- if eq $cache.mode "bundled" }}
+{{- $name := include "anvil.name" (dict "root" . "component" "redis") }}
+- name: REDIS_PASSWORD
+  valueFrom:
+    secretKeyRef:
+      name: {{ $name }}
+      key: password
+- name: ANVIL_SHARED_CACHE_URL
+  value: redis://:$(REDIS_PASSWORD)@{{ $name }}:6379
+{{- else if eq $cache.mode "external" }}
+- name: ANVIL_SHARED_CACHE_URL
+  valueFrom:
+    secretKeyRef:
+      name: {{ required "sharedCache.external.existingSecret: give the name of a Secret whose key url contains the URL of Redis" $cache.external.existingSecret }}
+      key: url
 {{- end }}
 {{- end -}}
 

@@ -48,6 +48,10 @@ anvil:
   secret-encryption-key: ${ANVIL_SECRET_ENCRYPTION_KEY:}
   secret-decryption-keys: ${ANVIL_SECRET_DECRYPTION_KEYS:}
   region: ${REGION:}
+  membership-link:
+    addresses: ${MEMBERSHIP_ADDRS:}
+    bind: ${ANVIL_METADATA_BIND:0.0.0.0}
+    zone: ${ANVIL_ZONE:}
   first-admin:
     client-id: ${ANVIL_ADMIN_CLIENT_ID:}
     client-secret: ${ANVIL_ADMIN_CLIENT_SECRET:}

@@ -1,7 +1,8 @@
 {{- if .Values.console.enabled }}
 {{- $c := dict "root" . "component" "console" "service" "console-service" "values" .Values.console }}
 {{- $v := .Values.console }}
-{{- $gateway := printf "%s://%s" (ternary "https" "http" (not (empty .Values.tls.clients))) (include "anvil.name" (dict "root" . "component" "gateway")) }}
+{{- $prefix := printf "%s://%s" (ternary "https" "http" (not (empty .Values.tls.clients))) (include "anvil.fullname" .) }}
+{{- $gateway := printf "%s-%s" $prefix (ternary "admin" "gateway" .Values.adminGateway.enabled) }}
 {{ include "anvil.serviceAccount" $c }}
 ---
 apiVersion: apps/v1
@@ -37,7 +38,7 @@ spec:
             - name: ANVIL_CONSOLE_API_ENDPOINT
               value: {{ $gateway }}:50051
             - name: ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT
-              value: {{ $v.publicS3Endpoint | quote }}
+              value: {{ $v.publicS3Endpoint | default (printf "%s-gateway:9000" $prefix) | quote }}
             - name: ANVIL_TRUSTED_PROXIES
               value: {{ join "," .Values.gateway.trustedProxies | quote }}
           ports:

@@ -1,13 +1,24 @@
-{{- $c := dict "root" . "component" "gateway" "service" "gateway-service" "values" .Values.gateway }}
+{{- if and .Values.adminGateway.enabled .Values.gateway.adminApi }}
+{{- fail "gateway.adminApi and adminGateway.enabled are both true: set gateway.adminApi=false, so that the gateways for clients refuse administration" }}
+{{- end }}
 {{- $v := .Values.gateway }}
+{{- range $component := include "anvil.gateways" . | splitList "," }}
+{{- $admin := eq $component "admin" }}
+{{- $own := ternary $.Values.adminGateway $v $admin }}
+{{- $c := dict "root" $ "component" $component "service" "gateway-service" "values" $own }}
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ include "anvil.name" $c }}
   labels: {{- include "anvil.labels" $c | nindent 4 }}
 spec:
+  {{- if $admin }}
+  replicas: {{ $own.replicas }}
+  {{- else }}
   {{- with include "anvil.replicas" $c }}
   {{ . }}
+  {{- end }}
   {{- end }}
   strategy:
     rollingUpdate: { maxUnavailable: 0, maxSurge: 1 }
@@ -20,30 +31,30 @@ spec:
       serviceAccountName: {{ include "anvil.name" $c }}
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 75
-      securityContext: {{- include "anvil.podSecurity" . | nindent 8 }}
-      {{- with .Values.image.pullSecrets }}
+      securityContext: {{- include "anvil.podSecurity" $ | nindent 8 }}
+      {{- with $.Values.image.pullSecrets }}
       imagePullSecrets: {{- toYaml . | nindent 8 }}
       {{- end }}
       {{- include "anvil.spread" $c | nindent 6 }}
-      {{- include "anvil.scheduling" $v | nindent 6 }}
+      {{- include "anvil.scheduling" $own | nindent 6 }}
       containers:
         - name: gateway
           image: {{ include "anvil.image" $c }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
-          securityContext: {{- include "anvil.containerSecurity" . | nindent 12 }}
+          imagePullPolicy: {{ $.Values.image.pullPolicy }}
+          securityContext: {{- include "anvil.containerSecurity" $ | nindent 12 }}
           env:
-            {{- include "anvil.env" (dict "root" . "javaOptions" $v.javaOptions "drainDelay" $v.drainDelay) | nindent 12 }}
-            {{- include "anvil.zone" . | nindent 12 }}
+            {{- include "anvil.env" (dict "root" $ "javaOptions" $own.javaOptions "drainDelay" $v.drainDelay) | nindent 12 }}
+            {{- include "anvil.zone" $ | nindent 12 }}
             - name: METADATA_ADDRS
-              value: {{ include "anvil.name" (dict "root" . "component" "metadata") }}:50061
+              value: {{ include "anvil.name" (dict "root" $ "component" "metadata") }}:50061
             - name: MEMBERSHIP_ADDRS
-              value: {{ include "anvil.membershipAddresses" . }}
+              value: {{ include "anvil.membershipAddresses" $ }}
             - name: PUBLIC_API_ADDR
               value: $(POD_IP):50051
             - name: ANVIL_S3_DOMAIN
               value: {{ $v.s3Domain | quote }}
             - name: ANVIL_MAX_REQUESTS
-              value: {{ $v.maxRequests | quote }}
+              value: {{ ternary 0 $v.maxRequests $admin | quote }}
             - name: ANVIL_APP_REQUESTS_PER_SECOND
               value: {{ $v.appRequestsPerSecond | quote }}
             - name: ANVIL_TRUSTED_PROXIES
@@ -51,14 +62,19 @@ spec:
             - name: ANVIL_SIGV2
               value: {{ $v.sigV2 | quote }}
             - name: ANVIL_ADMIN_API
-              value: {{ $v.adminApi | quote }}
-            {{- if .Values.tls.clients }}
+              value: {{ or $admin $v.adminApi | quote }}
+            {{- if $admin }}
+            - name: ANVIL_REPLICATION_CONCURRENCY
+              value: "0"
+            {{- end }}
+            {{- with include "anvil.sharedCacheEnv" $ | trim }}{{ . | nindent 12 }}{{ end }}
+            {{- if $.Values.tls.clients }}
             - name: ANVIL_TLS_CERTIFICATE
               value: /etc/anvil/clients-tls/tls.crt
             - name: ANVIL_TLS_KEY
               value: /etc/anvil/clients-tls/tls.key
             {{- end }}
-            {{- if .Values.tls.trustedAuthorities }}
+            {{- if $.Values.tls.trustedAuthorities }}
             {{- range list "ANVIL_IDENTITY_CA" "ANVIL_EVENTS_CA" "ANVIL_REPLICATION_CA" }}
             - name: {{ . }}
               value: /etc/anvil/trusted-authorities/ca.crt
@@ -67,37 +83,38 @@ spec:
             - name: JWT_SECRET
               valueFrom:
                 secretKeyRef:
-                  name: {{ include "anvil.secretName" . }}
+                  name: {{ include "anvil.secretName" $ }}
                   key: jwt-secret
             - name: ANVIL_SECRET_ENCRYPTION_KEY
               valueFrom:
                 secretKeyRef:
-                  name: {{ include "anvil.secretName" . }}
+                  name: {{ include "anvil.secretName" $ }}
                   key: encryption-key
           ports:
             - { name: api, containerPort: 50051 }
             - { name: s3, containerPort: 9000 }
             - { name: management, containerPort: 20052 }
-          {{- include "anvil.probes" . | nindent 10 }}
-          resources: {{- toYaml $v.resources | nindent 12 }}
+          {{- include "anvil.probes" $ | nindent 10 }}
+          resources: {{- toYaml $own.resources | nindent 12 }}
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
-            {{- with include "anvil.tlsMounts" . | trim }}{{ . | nindent 12 }}{{ end }}
-            {{- if .Values.tls.clients }}
+            {{- with include "anvil.tlsMounts" $ | trim }}{{ . | nindent 12 }}{{ end }}
+            {{- if $.Values.tls.clients }}
             - { name: clients-tls, mountPath: /etc/anvil/clients-tls, readOnly: true }
             {{- end }}
-            {{- if .Values.tls.trustedAuthorities }}
+            {{- if $.Values.tls.trustedAuthorities }}
             - { name: trusted-authorities, mountPath: /etc/anvil/trusted-authorities, readOnly: true }
             {{- end }}
       volumes:
         - name: tmp
           emptyDir: { sizeLimit: 256Mi }
-        {{- with include "anvil.tlsVolumes" . | trim }}{{ . | nindent 8 }}{{ end }}
-        {{- with .Values.tls.clients }}
+        {{- with include "anvil.tlsVolumes" $ | trim }}{{ . | nindent 8 }}{{ end }}
+        {{- with $.Values.tls.clients }}
         - name: clients-tls
           secret: { secretName: {{ . }}, defaultMode: 0440 }
         {{- end }}
-        {{- with .Values.tls.trustedAuthorities }}
+        {{- with $.Values.tls.trustedAuthorities }}
         - name: trusted-authorities
           configMap: { name: {{ . }} }
         {{- end }}
+{{- end }}

@@ -34,6 +34,9 @@ spec:
           env:
             {{- include "anvil.env" (dict "root" . "javaOptions" $v.javaOptions "drainDelay" $v.drainDelay) | nindent 12 }}
             {{- include "anvil.databaseEnv" . | trim | nindent 12 }}
+            {{- include "anvil.zone" . | nindent 12 }}
+            - name: MEMBERSHIP_ADDRS
+              value: {{ include "anvil.membershipAddresses" . }}
             - name: ANVIL_DATABASE_POOLSIZE
               value: {{ $v.poolSize | quote }}
             - name: ANVIL_SECRET_ENCRYPTION_KEY

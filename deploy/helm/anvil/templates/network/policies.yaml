@@ -1,15 +1,22 @@
 {{- if .Values.networkPolicy.enabled }}
 {{- $monitoring := .Values.networkPolicy.monitoringFrom }}
+{{- $gateways := include "anvil.gateways" . | splitList "," }}
 {{- $callers := dict
     "gateway" (list)
-    "metadata" (list (dict "ports" (list 50061) "from" (list "gateway" "gc-worker")))
-    "membership" (list (dict "ports" (list 50081) "from" (list "gateway" "gc-worker" "storage" "metadata" "membership")))
-    "storage" (list (dict "ports" (list 50071) "from" (list "gateway" "gc-worker")))
+    "metadata" (list (dict "ports" (list 50061) "from" (append $gateways "gc-worker")))
+    "membership" (list (dict "ports" (list 50081) "from" (concat $gateways (list "gc-worker" "storage" "metadata" "membership"))))
+    "storage" (list (dict "ports" (list 50071) "from" (append $gateways "gc-worker")))
     "gc-worker" (list) }}
 {{- if eq .Values.postgresql.mode "bundled" }}
 {{- $_ := set $callers "postgres" (list (dict "ports" (list 5432) "from" (list "metadata"))) }}
 {{- end }}
-{{- $management := dict "gateway" 20052 "metadata" 20062 "membership" 20082 "storage" 20072 "gc-worker" 20092 }}
+{{- if eq .Values.sharedCache.mode "bundled" }}
+{{- $_ := set $callers "redis" (list (dict "ports" (list 6379) "from" $gateways)) }}
+{{- end }}
+{{- if .Values.adminGateway.enabled }}
+{{- $_ := set $callers "admin" (list (dict "ports" (list 9000 50051) "from" (list "console") "others" .Values.networkPolicy.adminsFrom)) }}
+{{- end }}
+{{- $management := dict "gateway" 20052 "admin" 20052 "metadata" 20062 "membership" 20082 "storage" 20072 "gc-worker" 20092 }}
 {{- range $component, $rules := $callers }}
 {{- $c := dict "root" $ "component" $component }}
 ---
@@ -31,7 +38,7 @@ spec:
       from:
         - podSelector:
             matchLabels: {{- include "anvil.selector" (dict "root" $ "component" "test") | nindent 14 }}
-        {{- if $.Values.console.enabled }}
+        {{- if and $.Values.console.enabled (not $.Values.adminGateway.enabled) }}
         - podSelector:
             matchLabels: {{- include "anvil.selector" (dict "root" $ "component" "console") | nindent 14 }}
         {{- end }}
@@ -47,6 +54,9 @@ spec:
         {{- range $rule.from }}
         - podSelector:
             matchLabels: {{- include "anvil.selector" (dict "root" $ "component" .) | nindent 14 }}
+        {{- end }}
+        {{- with $rule.others }}
+        {{- toYaml . | nindent 8 }}
         {{- end }}
     {{- end }}
     {{- if eq $component "membership" }}

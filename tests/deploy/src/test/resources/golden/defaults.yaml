@@ -700,6 +700,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "10s"
             - name: JDK_JAVA_OPTIONS
@@ -851,6 +853,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
             - name: JDK_JAVA_OPTIONS
@@ -980,6 +984,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
             - name: JDK_JAVA_OPTIONS
@@ -1001,6 +1007,12 @@ spec:
               value: postgres://anvil:$(POSTGRES_PASSWORD)@anvil-postgres:5432/anvil_global
             - name: REGIONAL_DATABASE_URL
               value: postgres://anvil:$(POSTGRES_PASSWORD)@anvil-postgres:5432/anvil_regional
+            - name: ANVIL_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            - name: MEMBERSHIP_ADDRS
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
             - name: ANVIL_DATABASE_POOLSIZE
               value: "16"
             - name: ANVIL_SECRET_ENCRYPTION_KEY
@@ -1126,6 +1138,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
             - name: JDK_JAVA_OPTIONS
@@ -1359,6 +1373,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
             - name: JDK_JAVA_OPTIONS

@@ -3,6 +3,46 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
+  name: anvil-admin
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: admin
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: anvil
+      app.kubernetes.io/instance: anvil
+      app.kubernetes.io/component: admin
+  policyTypes: [Ingress]
+  ingress:
+    - ports:
+        - { port: 9000, protocol: TCP }
+        - { port: 50051, protocol: TCP }
+      from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: anvil
+              app.kubernetes.io/instance: anvil
+              app.kubernetes.io/component: console
+        - namespaceSelector:
+            matchLabels:
+              role: operators
+    # Probes come from the kubelet on the same node, which network policies do not block.
+    - ports:
+        - { port: 20052, protocol: TCP }
+      from:
+        - namespaceSelector:
+            matchLabels:
+              role: monitoring
+---
+# Source: anvil/templates/network/policies.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
   name: anvil-gateway
   labels:
     app.kubernetes.io/name: anvil
@@ -28,11 +68,6 @@ spec:
               app.kubernetes.io/name: anvil
               app.kubernetes.io/instance: anvil
               app.kubernetes.io/component: test
-        - podSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: console
         - namespaceSelector:
             matchLabels:
               role: clients
@@ -104,6 +139,11 @@ spec:
             matchLabels:
               app.kubernetes.io/name: anvil
               app.kubernetes.io/instance: anvil
+              app.kubernetes.io/component: admin
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: anvil
+              app.kubernetes.io/instance: anvil
               app.kubernetes.io/component: gc-worker
         - podSelector:
             matchLabels:
@@ -163,6 +203,11 @@ spec:
             matchLabels:
               app.kubernetes.io/name: anvil
               app.kubernetes.io/instance: anvil
+              app.kubernetes.io/component: admin
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: anvil
+              app.kubernetes.io/instance: anvil
               app.kubernetes.io/component: gc-worker
     # Probes come from the kubelet on the same node, which network policies do not block.
     - ports:
@@ -171,6 +216,40 @@ spec:
         - namespaceSelector:
             matchLabels:
               role: monitoring
+---
+# Source: anvil/templates/network/policies.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: anvil-redis
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: anvil
+      app.kubernetes.io/instance: anvil
+      app.kubernetes.io/component: redis
+  policyTypes: [Ingress]
+  ingress:
+    - ports:
+        - { port: 6379, protocol: TCP }
+      from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: anvil
+              app.kubernetes.io/instance: anvil
+              app.kubernetes.io/component: gateway
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: anvil
+              app.kubernetes.io/instance: anvil
+              app.kubernetes.io/component: admin
 ---
 # Source: anvil/templates/network/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -200,6 +279,11 @@ spec:
               app.kubernetes.io/name: anvil
               app.kubernetes.io/instance: anvil
               app.kubernetes.io/component: gateway
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: anvil
+              app.kubernetes.io/instance: anvil
+              app.kubernetes.io/component: admin
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: anvil
@@ -397,6 +481,52 @@ metadata:
     helm.sh/chart: anvil-0.1.0
 automountServiceAccountToken: false
 ---
+# Source: anvil/templates/gateway/services.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: anvil-admin
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: admin
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+automountServiceAccountToken: false
+---
+# Source: anvil/templates/redis/bundled.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: anvil-redis
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+automountServiceAccountToken: false
+---
+# Source: anvil/templates/redis/bundled.yaml
+apiVersion: v1
+kind: Secret
+metadata:
+  name: anvil-redis
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+type: Opaque
+# Rendering without access to the cluster generates new random values each time. An immutable Secret refuses them.
+immutable: true
+data:
+  password: c2VjcmV0
+---
 # Source: anvil/templates/console/console.yaml
 apiVersion: v1
 kind: Service
@@ -443,6 +573,27 @@ spec:
     - { name: api, port: 50051, targetPort: api }
 ---
 # Source: anvil/templates/gateway/services.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: anvil-admin
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: admin
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+spec:
+  selector:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: admin
+  ports:
+    - { name: s3, port: 9000, targetPort: s3 }
+    - { name: api, port: 50051, targetPort: api }
+---
+# Source: anvil/templates/gateway/services.yaml
 # A separate Service, so that health and metrics are not published with the Service for clients.
 apiVersion: v1
 kind: Service
@@ -463,6 +614,30 @@ spec:
     app.kubernetes.io/name: anvil
     app.kubernetes.io/instance: anvil
     app.kubernetes.io/component: gateway
+  ports:
+    - { name: management, port: 20052, targetPort: management }
+---
+# Source: anvil/templates/gateway/services.yaml
+# A separate Service, so that health and metrics are not published with the Service for clients.
+apiVersion: v1
+kind: Service
+metadata:
+  name: anvil-admin-management
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: admin
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+    anvil.dev/metrics: "true"
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: admin
   ports:
     - { name: management, port: 20052, targetPort: management }
 ---
@@ -539,6 +714,26 @@ spec:
   ports:
     - { name: grpc, port: 50061, targetPort: grpc }
     - { name: management, port: 20062, targetPort: management }
+---
+# Source: anvil/templates/redis/bundled.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: anvil-redis
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+spec:
+  selector:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: redis
+  ports:
+    - { name: redis, port: 6379, targetPort: redis }
 ---
 # Source: anvil/templates/storage/service.yaml
 apiVersion: v1
@@ -643,6 +838,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
             - name: JDK_JAVA_OPTIONS
@@ -664,9 +861,9 @@ spec:
             - name: ANVIL_RECLAIM_DELAY
               value: 24h
             - name: ANVIL_CONSOLE_S3_ENDPOINT
-              value: https://anvil-gateway:9000
+              value: https://anvil-admin:9000
             - name: ANVIL_CONSOLE_API_ENDPOINT
-              value: https://anvil-gateway:50051
+              value: https://anvil-admin:50051
             - name: ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT
               value: "https://s3.example.com"
             - name: ANVIL_TRUSTED_PROXIES
@@ -787,6 +984,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "10s"
             - name: JDK_JAVA_OPTIONS
@@ -829,6 +1028,13 @@ spec:
               value: "true"
             - name: ANVIL_ADMIN_API
               value: "false"
+            - name: REDIS_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-redis
+                  key: password
+            - name: ANVIL_SHARED_CACHE_URL
+              value: redis://:$(REDIS_PASSWORD)@anvil-redis:6379
             - name: ANVIL_TLS_CERTIFICATE
               value: /etc/anvil/clients-tls/tls.crt
             - name: ANVIL_TLS_KEY
@@ -867,6 +1073,190 @@ spec:
             requests:
               cpu: 500m
               memory: 1Gi
+          volumeMounts:
+            - { name: tmp, mountPath: /tmp }
+            - { name: services-tls, mountPath: /etc/anvil/services-tls, readOnly: true }
+            - { name: clients-tls, mountPath: /etc/anvil/clients-tls, readOnly: true }
+      volumes:
+        - name: tmp
+          emptyDir: { sizeLimit: 256Mi }
+        - name: services-tls
+          secret: { secretName: anvil-cluster-tls, defaultMode: 0440 }
+        - name: clients-tls
+          secret: { secretName: s3-tls, defaultMode: 0440 }
+---
+# Source: anvil/templates/gateway/deployment.yaml
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: anvil-admin
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: admin
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+spec:
+  replicas: 1
+  strategy:
+    rollingUpdate: { maxUnavailable: 0, maxSurge: 1 }
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: anvil
+      app.kubernetes.io/instance: anvil
+      app.kubernetes.io/component: admin
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: anvil
+        app.kubernetes.io/instance: anvil
+        app.kubernetes.io/component: admin
+    spec:
+      serviceAccountName: anvil-admin
+      automountServiceAccountToken: false
+      terminationGracePeriodSeconds: 75
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      imagePullSecrets:
+        - name: registry
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: anvil
+              app.kubernetes.io/instance: anvil
+              app.kubernetes.io/component: admin
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: anvil
+                    app.kubernetes.io/instance: anvil
+                    app.kubernetes.io/component: admin
+      
+      containers:
+        - name: gateway
+          image: registry.example.com/anvil/gateway-service:1.2.3
+          imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          env:
+            - name: REGION
+              value: "eu-west-1"
+            - name: ANVIL_CLUSTER_SECRET
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret
+            - name: ANVIL_LOG_FORMAT
+              value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
+            - name: ANVIL_DRAIN_DELAY
+              value: "10s"
+            - name: JDK_JAVA_OPTIONS
+              value: "-XX:MaxRAMPercentage=50 -XX:MaxDirectMemorySize=256m"
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: POD_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.podIP
+            - name: ANVIL_CLUSTER_TLS_CERTIFICATE
+              value: /etc/anvil/services-tls/tls.crt
+            - name: ANVIL_CLUSTER_TLS_KEY
+              value: /etc/anvil/services-tls/tls.key
+            - name: ANVIL_CLUSTER_TLS_CA
+              value: /etc/anvil/services-tls/ca.crt
+            - name: ANVIL_RECLAIM_DELAY
+              value: 24h
+            - name: ANVIL_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            - name: METADATA_ADDRS
+              value: anvil-metadata:50061
+            - name: MEMBERSHIP_ADDRS
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+            - name: PUBLIC_API_ADDR
+              value: $(POD_IP):50051
+            - name: ANVIL_S3_DOMAIN
+              value: "s3.example.com"
+            - name: ANVIL_MAX_REQUESTS
+              value: "0"
+            - name: ANVIL_APP_REQUESTS_PER_SECOND
+              value: "0"
+            - name: ANVIL_TRUSTED_PROXIES
+              value: ""
+            - name: ANVIL_SIGV2
+              value: "true"
+            - name: ANVIL_ADMIN_API
+              value: "true"
+            - name: ANVIL_REPLICATION_CONCURRENCY
+              value: "0"
+            - name: REDIS_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-redis
+                  key: password
+            - name: ANVIL_SHARED_CACHE_URL
+              value: redis://:$(REDIS_PASSWORD)@anvil-redis:6379
+            - name: ANVIL_TLS_CERTIFICATE
+              value: /etc/anvil/clients-tls/tls.crt
+            - name: ANVIL_TLS_KEY
+              value: /etc/anvil/clients-tls/tls.key
+            - name: JWT_SECRET
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: jwt-secret
+            - name: ANVIL_SECRET_ENCRYPTION_KEY
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: encryption-key
+          ports:
+            - { name: api, containerPort: 50051 }
+            - { name: s3, containerPort: 9000 }
+            - { name: management, containerPort: 20052 }
+          startupProbe:
+            httpGet: { path: /actuator/health/liveness, port: management }
+            periodSeconds: 2
+            failureThreshold: 300
+          livenessProbe:
+            httpGet: { path: /actuator/health/liveness, port: management }
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 4
+          readinessProbe:
+            httpGet: { path: /actuator/health/readiness, port: management }
+            periodSeconds: 3
+            timeoutSeconds: 3
+            failureThreshold: 2
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 100m
+              memory: 512Mi
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
             - { name: services-tls, mountPath: /etc/anvil/services-tls, readOnly: true }
@@ -957,6 +1347,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
             - name: JDK_JAVA_OPTIONS
@@ -1098,6 +1490,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
             - name: JDK_JAVA_OPTIONS
@@ -1128,6 +1522,12 @@ spec:
                 secretKeyRef:
                   name: anvil-regional-app
                   key: uri
+            - name: ANVIL_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            - name: MEMBERSHIP_ADDRS
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
             - name: ANVIL_DATABASE_POOLSIZE
               value: "16"
             - name: ANVIL_SECRET_ENCRYPTION_KEY
@@ -1176,6 +1576,69 @@ spec:
           emptyDir: { sizeLimit: 256Mi }
         - name: services-tls
           secret: { secretName: anvil-cluster-tls, defaultMode: 0440 }
+---
+# Source: anvil/templates/redis/bundled.yaml
+# One pod without a volume is sufficient: entries are valid for less than a second, and gateways work without them.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: anvil-redis
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: redis
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: anvil
+      app.kubernetes.io/instance: anvil
+      app.kubernetes.io/component: redis
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: anvil
+        app.kubernetes.io/instance: anvil
+        app.kubernetes.io/component: redis
+    spec:
+      serviceAccountName: anvil-redis
+      automountServiceAccountToken: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: redis
+          image: redis:8
+          command: [redis-server]
+          args: [--requirepass, $(REDIS_PASSWORD), --save, "", --maxmemory, 128mb, --maxmemory-policy, allkeys-lru]
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          env:
+            - name: REDIS_PASSWORD
+              valueFrom:
+                secretKeyRef: { name: anvil-redis, key: password }
+          ports:
+            - { name: redis, containerPort: 6379 }
+          readinessProbe:
+            tcpSocket: { port: redis }
+            periodSeconds: 5
+          resources:
+            limits:
+              memory: 256Mi
+            requests:
+              cpu: 50m
+              memory: 64Mi
 ---
 # Source: anvil/templates/every-service.yaml
 apiVersion: autoscaling/v2
@@ -1343,6 +1806,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
             - name: JDK_JAVA_OPTIONS
@@ -1500,6 +1965,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
             - name: JDK_JAVA_OPTIONS

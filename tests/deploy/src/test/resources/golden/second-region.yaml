@@ -590,6 +590,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "10s"
             - name: JDK_JAVA_OPTIONS
@@ -741,6 +743,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
             - name: JDK_JAVA_OPTIONS
@@ -870,6 +874,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
             - name: JDK_JAVA_OPTIONS
@@ -892,6 +898,12 @@ spec:
                 secretKeyRef:
                   name: anvil-regional-app
                   key: uri
+            - name: ANVIL_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            - name: MEMBERSHIP_ADDRS
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
             - name: ANVIL_DATABASE_POOLSIZE
               value: "16"
             - name: ANVIL_SECRET_ENCRYPTION_KEY
@@ -1017,6 +1029,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
             - name: JDK_JAVA_OPTIONS
@@ -1163,6 +1177,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
             - name: JDK_JAVA_OPTIONS

@@ -574,6 +574,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "10s"
             - name: JDK_JAVA_OPTIONS
@@ -725,6 +727,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
             - name: JDK_JAVA_OPTIONS
@@ -854,6 +858,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
             - name: JDK_JAVA_OPTIONS
@@ -876,6 +882,12 @@ spec:
                 secretKeyRef:
                   name: anvil-databases
                   key: regional-url
+            - name: ANVIL_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            - name: MEMBERSHIP_ADDRS
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
             - name: ANVIL_DATABASE_POOLSIZE
               value: "16"
             - name: ANVIL_SECRET_ENCRYPTION_KEY
@@ -1001,6 +1013,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
             - name: JDK_JAVA_OPTIONS
@@ -1156,6 +1170,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
             - name: JDK_JAVA_OPTIONS
@@ -1311,6 +1327,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
             - name: JDK_JAVA_OPTIONS
@@ -1466,6 +1484,8 @@ spec:
                   key: cluster-secret
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
+            - name: ANVIL_LOG_LEVEL
+              value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
             - name: JDK_JAVA_OPTIONS

@@ -13,6 +13,8 @@ gateway:
   autoscaling: { enabled: true, min: 3, max: 12, requestsServed: 100 }
   nodeSelector: { role: front }
   tolerations: [{ key: front, operator: Exists }]
+adminGateway: { enabled: true }
+sharedCache: { mode: bundled, bundled: { password: secret } }
 metadata: { autoscaling: { enabled: true } }
 storage: { replicas: 12, drives: { count: 4, size: 1Ti, className: local }, admissionPolicy: true, separateMachines: true }
 gcWorker: { autoscaling: { enabled: true } }
@@ -21,6 +23,7 @@ ingress: { enabled: true, host: s3.example.com, grpcHost: grpc.example.com, tlsS
 gatewayApi: { enabled: true, parentRefs: [{ name: public }], hostnames: [s3.example.com], grpcHostnames: [grpc.example.com] }
 networkPolicy:
   clientsFrom: [{ namespaceSelector: { matchLabels: { role: clients } } }]
+  adminsFrom: [{ namespaceSelector: { matchLabels: { role: operators } } }]
   monitoringFrom: [{ namespaceSelector: { matchLabels: { role: monitoring } } }]
 monitoring:
   serviceMonitor: { enabled: true, labels: { release: prometheus } }

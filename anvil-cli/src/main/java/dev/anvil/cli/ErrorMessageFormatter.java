@@ -48,7 +48,11 @@ public final class ErrorMessageFormatter {
                 "permission denied" + inParentheses(description)
                         + ". Add a policy to the app with `anvil admin policies grant`";
             case UNIMPLEMENTED ->
-                "the server does not support this call; it may be an older version" + inParentheses(description);
+                description.contains("anvil.admin.")
+                        ? "this gateway does not serve administration, or is an older version: use the endpoint of a"
+                                + " gateway with ANVIL_ADMIN_API=true" + inParentheses(description)
+                        : "the server does not support this call; it may be an older version"
+                                + inParentheses(description);
             default -> description.isEmpty() ? status.getCode().name() : description;
         };
     }

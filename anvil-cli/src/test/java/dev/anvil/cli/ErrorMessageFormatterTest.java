@@ -27,4 +27,11 @@ class ErrorMessageFormatterTest {
                 .isEqualTo("no such bucket");
         assertThat(ErrorMessageFormatter.of(new NoSuchFileException("cat.jpg"))).isEqualTo("file not found: cat.jpg");
     }
+
+    @Test
+    void gatewayWithoutAdministrationIsReportedAsTheCause() {
+        Status status =
+                Status.UNIMPLEMENTED.withDescription("Method not found: anvil.admin.v1.AdminService/ListTenants");
+        assertThat(ErrorMessageFormatter.of(status.asRuntimeException())).contains("ANVIL_ADMIN_API=true");
+    }
 }

@@ -94,7 +94,7 @@ final class Instance {
         requestedSettings.remembered().write(folder);
         removeReadyFiles();
         UpSettings settings = requestedSettings.withFreePorts(progress::print);
-        InstanceLogFile log = InstanceLogFile.to(folder.log(), settings.logFormat());
+        InstanceLogFile log = InstanceLogFile.to(folder.log(), settings.logFormat(), settings.logLevel());
         HeapDumps dumps = new HeapDumps(folder.dumps());
         DetachedStart.lastExit().ifPresent(code -> reportCrash(code, dumps));
         if (dumps.setPath()) {

@@ -33,6 +33,7 @@ import picocli.CommandLine.Spec;
             "  BOOTSTRAP_ADDRS, ENABLE_MDNS, PUBLIC_CLUSTER_ADDRS, PUBLIC_API_ADDR  discovery of the other nodes",
             "  METADATA_ADDRS, MEMBERSHIP_ADDRS  addresses of these services if --roles excludes them",
             "  ANVIL_LOG_FORMAT  logstash, ecs or gelf for a log in JSON",
+            "  ANVIL_LOG_LEVEL  error, warn, info (default), debug or trace",
             "  ANVIL_JAVA_OPTS  options of the JVM, for example -Xmx1g",
             "",
             "Examples:",

@@ -4,6 +4,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
+import dev.anvil.runtime.log.LogLevel;
 import java.io.PrintStream;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public final class ForwardedLog extends AppenderBase<ILoggingEvent> {
         InstanceLogFile.replaceJavaLogging();
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.reset();
-        InstanceLogFile.setLevels(context);
+        InstanceLogFile.setLevels(context, LogLevel.read(name -> System.getenv().getOrDefault(name, "")));
         ForwardedLog log = new ForwardedLog(out);
         log.setContext(context);
         log.start();

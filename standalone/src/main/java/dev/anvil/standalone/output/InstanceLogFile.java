@@ -12,6 +12,7 @@ import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.FileSize;
+import dev.anvil.runtime.log.LogLevel;
 import dev.anvil.runtime.start.StartupWaitLog;
 import dev.anvil.standalone.setting.LogFormat;
 import java.nio.file.Path;
@@ -45,8 +46,8 @@ public final class InstanceLogFile {
         this.format = format;
     }
 
-    public static InstanceLogFile to(Path file, LogFormat format) {
-        InstanceLogFile log = to(file, format, (LoggerContext) LoggerFactory.getILoggerFactory());
+    public static InstanceLogFile to(Path file, LogFormat format, LogLevel level) {
+        InstanceLogFile log = to(file, format, level, (LoggerContext) LoggerFactory.getILoggerFactory());
         replaceJavaLogging();
         return log;
     }
@@ -57,17 +58,17 @@ public final class InstanceLogFile {
         SLF4JBridgeHandler.install();
     }
 
-    static InstanceLogFile to(Path file, LogFormat format, LoggerContext context) {
+    static InstanceLogFile to(Path file, LogFormat format, LogLevel level, LoggerContext context) {
         context.reset();
         InstanceLogFile log = new InstanceLogFile(context, format);
-        setLevels(context);
+        setLevels(context, level);
         log.rootLogger().addAppender(log.file(file));
         log.startupWaitLogger().addAppender(log.start(terminal()));
         return log;
     }
 
-    static void setLevels(LoggerContext context) {
-        context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.INFO);
+    static void setLevels(LoggerContext context, LogLevel level) {
+        level.byLogger().forEach((logger, its) -> context.getLogger(logger).setLevel(Level.toLevel(its.name())));
         // The INFO messages of these libraries are only useful to developers.
         context.getLogger("org.springframework").setLevel(Level.WARN);
         context.getLogger("org.apache").setLevel(Level.WARN);

@@ -65,7 +65,8 @@ public final class ConsoleProcess implements AutoCloseable {
             Pattern.compile("ANVIL_(CONSOLE_|IDENTITY_PROVIDERS|TRUSTED_PROXIES).*");
 
     private static final Pattern SYSTEM_VARIABLES =
-            Pattern.compile("PATH|HOME|USER|LANG|LC_.*|TZ|TMPDIR|LD_LIBRARY_PATH|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS");
+            Pattern.compile("PATH|HOME|USER|LANG|LC_.*|TZ|TMPDIR|LD_LIBRARY_PATH|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS"
+                    + "|ANVIL_LOG_LEVEL|RUST_LOG");
 
     /** Longer lines are cut, so that the console cannot fill the memory of this process. */
     private static final int MAX_LINE_BYTES = 64 << 10;

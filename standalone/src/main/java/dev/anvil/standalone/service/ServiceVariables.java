@@ -52,6 +52,8 @@ record ServiceVariables(UpSettings settings, Secrets secrets) {
     Map<String, String> metadata(DatabaseUrls databases) {
         Map<String, String> variables = internalService(ServiceRole.METADATA, "METADATA", "readinessState,catalogue");
         enableInProcessServer(variables);
+        // The service is registered when membership has started as well.
+        variables.put("MEMBERSHIP_ADDRS", "");
         variables.put("GLOBAL_DATABASE_URL", databases.global());
         variables.put("REGIONAL_DATABASE_URL", databases.regional());
         variables.put(

@@ -8,6 +8,7 @@ import dev.anvil.gc.GcWorkerApplication;
 import dev.anvil.membership.MembershipApplication;
 import dev.anvil.membership.peer.OwnNodeId;
 import dev.anvil.metadata.MetadataApplication;
+import dev.anvil.metadata.peer.MembershipRegistration;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
@@ -136,6 +137,7 @@ public final class Services implements AutoCloseable {
         CompletableFuture<RequiredServiceAddresses> allAddresses =
                 membership.thenCombine(metadata, this::requiredAddresses);
         CompletableFuture.allOf(
+                        metadata.thenAcceptBoth(membershipAddress, Services::registerMetadata),
                         startAfter(
                                 executor,
                                 membershipAddress,
@@ -158,6 +160,12 @@ public final class Services implements AutoCloseable {
                                 GcWorkerApplication.class,
                                 variables::worker))
                 .join();
+    }
+
+    private static void registerMetadata(Optional<RunningService> metadata, RequiredServiceAddresses addresses) {
+        metadata.ifPresent(service -> service.context()
+                .getBean(MembershipRegistration.class)
+                .register(addresses.membership(), addresses.host()));
     }
 
     /** In a network, other nodes call the services of this one through a single port. */

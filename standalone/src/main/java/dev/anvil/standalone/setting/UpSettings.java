@@ -2,6 +2,8 @@ package dev.anvil.standalone.setting;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.model.RegionName;
+import dev.anvil.runtime.log.LogLevel;
+import dev.anvil.runtime.membership.AdvertisedAddressResolver;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.Arrays;
@@ -35,7 +37,8 @@ public record UpSettings(
         Optional<DatabaseUrls> databases,
         EnvironmentSecrets secrets,
         List<InitialBucket> buckets,
-        LogFormat logFormat) {
+        LogFormat logFormat,
+        LogLevel logLevel) {
     /** The value of the console's address that disables the console. */
     public static final String OFF = "off";
 
@@ -64,7 +67,7 @@ public record UpSettings(
         HostPort api = address(
                 SourcedValue.of("--api", options.api, environment, "API_LISTEN_ADDR", "GRPC_BIND_ADDR"), 50_051);
         HostPort s3 = address(SourcedValue.of("--s3", options.s3, environment, "HTTP_BIND_ADDR"), 9_000);
-        return new UpSettings(
+        UpSettings settings = new UpSettings(
                 folder,
                 remembered.with(options),
                 network,
@@ -83,7 +86,25 @@ public record UpSettings(
                 DatabaseUrls.of(environment),
                 EnvironmentSecrets.of(environment),
                 InitialBucket.parseList(SourcedValue.of("--buckets", options.buckets, environment, BUCKETS_VARIABLE)),
-                LogFormat.of(SourcedValue.of(environment, "ANVIL_LOG_FORMAT")));
+                LogFormat.of(SourcedValue.of(environment, "ANVIL_LOG_FORMAT")),
+                LogLevel.read(name -> environment.getOrDefault(name, "")));
+        settings.requireReachableAddresses();
+        return settings;
+    }
+
+    /** Other nodes call only drives and members. */
+    private void requireReachableAddresses() {
+        if (roles.runs(ServiceRole.STORAGE) || roles.runs(ServiceRole.MEMBERSHIP)) {
+            AdvertisedAddressResolver.requireReachableFrom(
+                    cluster.publicHost()
+                            .or(() -> network.map(NetworkAddress::host))
+                            .orElse(cluster.listen().host()),
+                    Stream.concat(
+                                    cluster.bootstrap().stream().map(QuicMultiaddr::host),
+                                    roles.membership().stream().map(HostPort::host))
+                            .toList(),
+                    "use `anvil join`, or give the address of this machine with --network, or with QUIC_BIND_ADDR and PUBLIC_GRPC_ADDR");
+        }
     }
 
     /**
@@ -118,7 +139,8 @@ public record UpSettings(
                 databases,
                 secrets,
                 buckets,
-                logFormat);
+                logFormat,
+                logLevel);
     }
 
     /** The console must not prevent the start. Unless its port was set explicitly, it uses another if this is taken. */

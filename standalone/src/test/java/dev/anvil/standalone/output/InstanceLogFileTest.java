@@ -3,6 +3,7 @@ package dev.anvil.standalone.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.LoggerContext;
+import dev.anvil.runtime.log.LogLevel;
 import dev.anvil.runtime.request.RequestIdContext;
 import dev.anvil.standalone.setting.LogFormat;
 import java.io.IOException;
@@ -33,11 +34,24 @@ class InstanceLogFileTest {
                 .contains("requestId\":\"ABC123\"", "status\":200", "it went well");
     }
 
+    @Test
+    void debugLevelAppliesToAnvilButNotToLibraries() throws IOException {
+        Path file = folder.resolve("anvil.log");
+        LoggerContext context = new LoggerContext();
+        context.setMDCAdapter(MDC.getMDCAdapter());
+        InstanceLogFile _ = InstanceLogFile.to(file, LogFormat.TEXT, LogLevel.DEBUG, context);
+        context.getLogger("dev.anvil.test").debug("a detail");
+        context.getLogger("dev.anvil.test").trace("a smaller detail");
+        context.getLogger("io.netty.handler").debug("the headers of a request");
+        context.stop();
+        assertThat(Files.readString(file)).hasLineCount(1).contains("a detail");
+    }
+
     private String logged(LogFormat format) throws IOException {
         Path file = folder.resolve("anvil.log");
         LoggerContext context = new LoggerContext();
         context.setMDCAdapter(MDC.getMDCAdapter());
-        InstanceLogFile _ = InstanceLogFile.to(file, format, context);
+        InstanceLogFile _ = InstanceLogFile.to(file, format, LogLevel.INFO, context);
         try (RequestIdContext.Scope _ = RequestIdContext.enter("ABC123")) {
             context.getLogger("dev.anvil.test")
                     .atInfo()

@@ -54,6 +54,25 @@ class UpSettingsTest {
     }
 
     @Test
+    void loopbackAddressIsNotAnnouncedToAnotherMachine() {
+        String remote = "/ip4/203.0.113.1/udp/7443/quic-v1";
+        assertThatThrownBy(() -> read(Map.of("BOOTSTRAP_ADDRS", remote)))
+                .hasMessageContaining("is 127.0.0.1: the cluster at 203.0.113.1 cannot reach a loopback address");
+        assertThatThrownBy(() -> read(
+                        Map.of("BOOTSTRAP_ADDRS", remote, "PUBLIC_GRPC_ADDR", "localhost:50051"),
+                        "--cluster",
+                        "/ip4/0.0.0.0/udp/7443/quic-v1"))
+                .hasMessageContaining("is localhost");
+        assertThat(read(Map.of("BOOTSTRAP_ADDRS", remote), "--network", "203.0.113.2")
+                        .network())
+                .isPresent();
+        assertThat(read(Map.of("BOOTSTRAP_ADDRS", "/ip4/127.0.0.1/udp/7443/quic-v1"))
+                        .cluster()
+                        .bootstrap())
+                .hasSize(1);
+    }
+
+    @Test
     void readsAllDocumentedVariables() {
         UpSettings settings = read(Map.ofEntries(
                 Map.entry("GRPC_BIND_ADDR", "0.0.0.0:50051"),
@@ -140,6 +159,7 @@ class UpSettingsTest {
         "ANVIL_NETWORK, 203.0.113.1:9000, without a port",
         "REGION, Europe West, a-z",
         "ANVIL_DRIVES, 0, from 1 to",
+        "ANVIL_LOG_LEVEL, loud, 'error, warn, info, debug or trace'",
         "ANVIL_LOG_FORMAT, json, 'logstash, ecs or gelf'",
         "ANVIL_BUCKETS, photos:everybody, public-read",
         "JWT_SECRET, short, openssl rand -hex 32",

@@ -1,7 +1,9 @@
 package dev.anvil.storage.drive;
 
 import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.membership.AdvertisedAddressResolver;
 import dev.anvil.runtime.membership.AnnouncementSource;
+import dev.anvil.runtime.setting.HostPort;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.InstantSource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
@@ -49,7 +51,18 @@ class DriveConfiguration {
     @ConditionalOnExpression("!'${anvil.membership-link.addresses:}'.isBlank()")
     AnnouncementSource storageNodeAnnouncementSource(
             StorageSettings settings, Environment environment, LocalDrives drives) {
-        return new StorageNodeAnnouncementSource(
-                settings, environment.getProperty("spring.grpc.server.address", ""), drives);
+        String boundHost = environment.getProperty("spring.grpc.server.address", "");
+        AdvertisedAddressResolver.requireReachableFrom(
+                AdvertisedAddressResolver.of(settings.publicAddress(), boundHost, 0)
+                        .host(),
+                HostPort.parseRequiredList(
+                                "MEMBERSHIP_ADDRS",
+                                "membership",
+                                environment.getProperty("anvil.membership-link.addresses", ""))
+                        .stream()
+                        .map(HostPort::host)
+                        .toList(),
+                "set ANVIL_STORAGE_BIND and PUBLIC_GRPC_ADDR to addresses of this machine, or unset them");
+        return new StorageNodeAnnouncementSource(settings, boundHost, drives);
     }
 }

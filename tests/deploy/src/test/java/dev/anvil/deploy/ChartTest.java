@@ -9,14 +9,17 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.marcnuri.helm.LintResult;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,8 +27,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,6 +47,8 @@ class ChartTest {
      * Resources of operators, for which there are no types in the Kubernetes model. Only the golden files verify them.
      */
     private static final Set<String> OF_OPERATORS = Set.of("Cluster", "ServiceMonitor", "PrometheusRule");
+
+    private static final String COMPONENT = "app.kubernetes.io/component";
 
     private static FakeKubernetes cluster;
 
@@ -138,6 +145,52 @@ class ChartTest {
                     assertThat(container.getLivenessProbe()).isNotNull();
                     assertThat(container.getStartupProbe()).isNotNull();
                 });
+    }
+
+    @Test
+    void onlyTheAdminGatewayServesAdministration() {
+        List<HasMetadata> objects = Chart.objects(Chart.render("production.yaml"));
+        assertThat(environment(objects, "anvil-admin")).containsEntry("ANVIL_ADMIN_API", "true");
+        assertThat(environment(objects, "anvil-gateway")).containsEntry("ANVIL_ADMIN_API", "false");
+        assertThat(environment(objects, "anvil-console"))
+                .containsEntry("ANVIL_CONSOLE_API_ENDPOINT", "https://anvil-admin:50051");
+        assertThat(named(objects, Service.class, "anvil-gateway").getSpec().getSelector())
+                .containsEntry(COMPONENT, "gateway");
+        assertThatThrownBy(() -> Chart.renderWith("adminGateway.enabled=true", "gateway.adminApi=true"))
+                .hasMessageContaining("set gateway.adminApi=false");
+    }
+
+    /** A rule without sources would allow all. */
+    @ParameterizedTest
+    @CsvSource({
+        "anvil-admin, console",
+        "anvil-redis, gateway admin",
+        "anvil-metadata, gateway admin gc-worker",
+        "anvil-storage, gateway admin gc-worker"
+    })
+    void networkPoliciesAllowOnlyTheCallersOfAService(String service, String callers) {
+        List<HasMetadata> objects =
+                Chart.objects(Chart.renderWith("adminGateway.enabled=true", "sharedCache.mode=bundled"));
+        assertThat(named(objects, NetworkPolicy.class, service)
+                        .getSpec()
+                        .getIngress()
+                        .getFirst()
+                        .getFrom())
+                .map(source -> source.getPodSelector().getMatchLabels().get(COMPONENT))
+                .containsExactly(callers.split(" "));
+    }
+
+    @Test
+    void onlyGatewaysGetTheUrlOfRedis() {
+        List<HasMetadata> objects = Chart.objects(
+                Chart.renderWith("sharedCache.mode=external", "sharedCache.external.existingSecret=my-redis"));
+        assertThat(pods(objects).flatMap(pod -> pod.getContainers().stream()))
+                .filteredOn(container -> container.getEnv().stream()
+                        .anyMatch(each -> each.getName().equals("ANVIL_SHARED_CACHE_URL")))
+                .map(Container::getName)
+                .containsExactly("gateway");
+        assertThatThrownBy(() -> Chart.renderWith("sharedCache.mode=external"))
+                .hasMessageContaining("sharedCache.external.existingSecret");
     }
 
     @Test
@@ -283,13 +336,29 @@ class ChartTest {
     }
 
     private static int gateways(String setting) {
-        return Chart.objects(Chart.renderWith(setting)).stream()
-                .filter(Deployment.class::isInstance)
-                .map(Deployment.class::cast)
-                .filter(each -> each.getMetadata().getName().equals("anvil-gateway"))
-                .map(each -> each.getSpec().getReplicas())
+        return named(Chart.objects(Chart.renderWith(setting)), Deployment.class, "anvil-gateway")
+                .getSpec()
+                .getReplicas();
+    }
+
+    private static <T extends HasMetadata> T named(List<HasMetadata> objects, Class<T> kind, String name) {
+        return objects.stream()
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .filter(each -> each.getMetadata().getName().equals(name))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Returns the variables whose values are not in Secrets. */
+    private static Map<String, String> environment(List<HasMetadata> objects, String deployment) {
+        PodSpec pod = named(objects, Deployment.class, deployment)
+                .getSpec()
+                .getTemplate()
+                .getSpec();
+        return pod.getContainers().getFirst().getEnv().stream()
+                .filter(variable -> variable.getValue() != null)
+                .collect(Collectors.toMap(EnvVar::getName, EnvVar::getValue));
     }
 
     private static String routes(String... names) {

@@ -1,6 +1,7 @@
 package dev.anvil.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -53,6 +54,7 @@ class ComposeIT {
             Map.entry("JWT_SECRET", "0123456789abcdef".repeat(4)),
             Map.entry("ANVIL_SECRET_ENCRYPTION_KEY", "00112233445566778899aabbccddeeff".repeat(2)),
             Map.entry("POSTGRES_PASSWORD", "abcdef"),
+            Map.entry("REDIS_PASSWORD", "ghijkl"),
             Map.entry("ANVIL_ADMIN_CLIENT_ID", CLUSTER_KEYS.id()),
             Map.entry("ANVIL_ADMIN_CLIENT_SECRET", CLUSTER_KEYS.secret()));
 
@@ -98,10 +100,19 @@ class ComposeIT {
     @Test
     void clusterStartsServesAndScales() throws Exception {
         GatewayPorts ports = GatewayPorts.free();
-        try (ComposeProject project = project("cluster", "cluster.yml", ports(ports), Map.of())) {
+        // The port of the API also serves S3.
+        int adminPort = Commands.freePort();
+        GatewayPorts admin = new GatewayPorts(adminPort, adminPort);
+        Map<String, String> changes = new HashMap<>(ports(ports));
+        changes.put("127.0.0.1:9051:", "127.0.0.1:" + adminPort + ":");
+        changes.put("127.0.0.1:9001:", "127.0.0.1:" + Commands.freePort() + ":");
+        try (ComposeProject project = project("cluster", "cluster.yml", changes, Map.of())) {
             awaitReady(project.up(), ports, CLUSTER);
+            awaitReady(project, admin, CLUSTER);
             // The gateway is already ready with fewer drives.
-            Commands.await(CLUSTER, project::logs, () -> upWith("storage", ports, CLUSTER_KEYS) == 6);
+            Commands.await(CLUSTER, project::logs, () -> upWith("storage", admin, CLUSTER_KEYS) == 6);
+            Commands.await(CLUSTER, project::logs, () -> upWith("metadata", admin, CLUSTER_KEYS) == 2);
+            assertThatThrownBy(() -> upWith("storage", ports, CLUSTER_KEYS)).hasMessageContaining("ANVIL_ADMIN_API");
             putAndGet(ports, CLUSTER_KEYS, "first");
             project.up("--scale", "gateway=4");
             assertThat(project.containers("gateway")).isEqualTo(4);

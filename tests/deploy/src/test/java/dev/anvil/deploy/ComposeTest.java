@@ -27,7 +27,7 @@ class ComposeTest {
     private static final ObjectMapper JSON = new ObjectMapper(new YAMLFactory());
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Z_]+)(:[-?][^}]*)?}");
     private static final Pattern HOST =
-            Pattern.compile("\\b((?:membership|metadata|storage|postgres|gateway)[a-z0-9-]*):\\d+");
+            Pattern.compile("\\b((?:membership|metadata|storage|postgres|redis|gateway|admin-gateway)[a-z0-9-]*):\\d+");
 
     /** The settings of third-party images. */
     private static final List<String> FOREIGN =
@@ -101,7 +101,7 @@ class ComposeTest {
                 .filter(found -> String.valueOf(found.group(2)).startsWith(":?"))
                 .map((MatchResult found) -> found.group(1))
                 .forEach(needed::add);
-        assertThat(needed).hasSize(6).allSatisfy(name -> assertThat(example).contains(name + "=\n"));
+        assertThat(needed).hasSize(7).allSatisfy(name -> assertThat(example).contains(name + "=\n"));
         assertThat(example.lines().filter(line -> line.contains("="))).hasSameSizeAs(needed);
     }
 
@@ -122,6 +122,26 @@ class ComposeTest {
                     .isFalse();
             assertThat(service.has("container_name")).isFalse();
         }
+    }
+
+    @Test
+    void onlyTheAdminGatewayOfTheClusterServesAdministration() {
+        JsonNode services = compose("cluster.yml").path("services");
+        assertThat(names(services))
+                .filteredOn(name -> environment(services.path(name)).containsKey("ANVIL_ADMIN_API"))
+                .containsExactly("admin-gateway");
+        assertThat(environment(services.path("console")))
+                .containsEntry("ANVIL_CONSOLE_API_ENDPOINT", "http://admin-gateway:50051");
+        assertThat(DeployFolder.read(DeployFolder.root().resolve("compose/haproxy.cfg")))
+                .doesNotContain("admin-gateway");
+    }
+
+    /** Without the key, gateways refuse to encrypt objects and do not start with a shared cache. */
+    @ParameterizedTest
+    @ValueSource(strings = {"gateway", "admin-gateway"})
+    void gatewaysOfTheClusterHaveTheEncryptionKey(String service) {
+        assertThat(environment(compose("cluster.yml").path("services").path(service)))
+                .containsKeys("ANVIL_SECRET_ENCRYPTION_KEY", "ANVIL_SHARED_CACHE_URL", "ANVIL_CLUSTER_SECRET");
     }
 
     private static List<String> names(JsonNode map) {

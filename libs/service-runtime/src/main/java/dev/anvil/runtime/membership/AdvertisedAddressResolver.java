@@ -2,11 +2,13 @@ package dev.anvil.runtime.membership;
 
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import java.io.UncheckedIOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Optional;
 
 /** Determines the address at which others reach a service, which may differ from the one that it is bound to. */
@@ -26,6 +28,45 @@ public final class AdvertisedAddressResolver {
             return address.port() == 0 ? new HostPort(address.host(), port) : address;
         }
         return new HostPort(isWildcard(bound) ? ownHost() : bound, port);
+    }
+
+    /**
+     * Refuses a loopback address if a member is on another machine, whose services would connect to themselves.
+     *
+     * @param fix how the operator sets another address
+     */
+    public static void requireReachableFrom(String host, List<String> members, String fix) {
+        if (members.isEmpty()
+                || resolve(host).filter(InetAddress::isLoopbackAddress).isEmpty()) {
+            return;
+        }
+        for (String member : members) {
+            if (resolve(member).filter(address -> !isOwn(address)).isPresent()) {
+                throw new InvalidSettingException(
+                        "the address of this node",
+                        host,
+                        "the cluster at " + member + " cannot reach a loopback address; " + fix);
+            }
+        }
+    }
+
+    /** Names of other nodes may be registered only later. */
+    private static Optional<InetAddress> resolve(String host) {
+        try {
+            return Optional.of(InetAddress.getByName(host));
+        } catch (UnknownHostException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isOwn(InetAddress address) {
+        try {
+            return address.isLoopbackAddress()
+                    || address.isAnyLocalAddress()
+                    || NetworkInterface.getByInetAddress(address) != null;
+        } catch (SocketException e) {
+            throw new UncheckedIOException("cannot list the addresses of this machine", e);
+        }
     }
 
     /** Also recognizes the long form of the IPv6 wildcard. */

@@ -1,0 +1,26 @@
+package dev.anvil.metadata.peer;
+
+import dev.anvil.runtime.setting.HostPort;
+import java.util.List;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Settings of the registration with membership.
+ *
+ * @param addresses set as {@code MEMBERSHIP_ADDRS}; blank: the service does not register
+ * @param bind the host on which the service listens
+ * @param nodeName blank for the name of the machine
+ */
+@ConfigurationProperties("anvil.membership-link")
+record RegistrationSettings(
+        @DefaultValue("") String addresses,
+        @DefaultValue("") String bind,
+        @DefaultValue("") String zone,
+        @DefaultValue("") String nodeName) {
+    List<HostPort> members() {
+        return addresses.isBlank()
+                ? List.of()
+                : HostPort.parseRequiredList("MEMBERSHIP_ADDRS", "membership", addresses);
+    }
+}
