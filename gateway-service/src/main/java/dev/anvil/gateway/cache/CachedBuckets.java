@@ -7,10 +7,12 @@ import dev.anvil.gateway.catalogue.CatalogueChangeListener;
 import dev.anvil.gateway.s3.BucketLookup;
 import dev.anvil.model.BucketName;
 import dev.anvil.runtime.memory.MemoryAccount;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Optional;
 
 /** A cache of buckets by name. */
-final class CachedBuckets implements BucketLookup, CatalogueChangeListener {
+final class CachedBuckets implements BucketLookup, CatalogueChangeListener, MeterBinder {
     private final RefreshingCache<BucketName, Bucket> cache;
 
     CachedBuckets(CacheSettings settings, MemoryAccount memory, Ticker ticker, BucketCatalogue catalogue) {
@@ -38,5 +40,10 @@ final class CachedBuckets implements BucketLookup, CatalogueChangeListener {
     @Override
     public void everythingChanged() {
         cache.markAllStale();
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        cache.statistics().bindTo(registry, "buckets");
     }
 }

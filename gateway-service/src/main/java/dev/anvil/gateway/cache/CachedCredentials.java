@@ -8,11 +8,13 @@ import dev.anvil.gateway.catalogue.CredentialSource;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.memory.MemoryAccount;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.InstantSource;
 import java.util.Optional;
 
 /** A cache of credentials by access key id. */
-final class CachedCredentials implements CredentialDirectory, CatalogueChangeListener {
+final class CachedCredentials implements CredentialDirectory, CatalogueChangeListener, MeterBinder {
     private final RefreshingCache<String, Credential> cache;
     private final InstantSource clock;
 
@@ -44,5 +46,10 @@ final class CachedCredentials implements CredentialDirectory, CatalogueChangeLis
     @Override
     public void everythingChanged() {
         cache.markAllStale();
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        cache.statistics().bindTo(registry, "credentials");
     }
 }

@@ -8,10 +8,12 @@ import dev.anvil.gateway.catalogue.RoleSource;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.memory.MemoryAccount;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Optional;
 
 /** A cache of roles by id. */
-final class CachedRoles implements RoleDirectory, CatalogueChangeListener {
+final class CachedRoles implements RoleDirectory, CatalogueChangeListener, MeterBinder {
     private final RefreshingCache<String, Role> cache;
 
     CachedRoles(CacheSettings settings, MemoryAccount memory, Ticker ticker, RoleSource source) {
@@ -42,5 +44,10 @@ final class CachedRoles implements RoleDirectory, CatalogueChangeListener {
     @Override
     public void everythingChanged() {
         cache.markAllStale();
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        cache.statistics().bindTo(registry, "roles");
     }
 }

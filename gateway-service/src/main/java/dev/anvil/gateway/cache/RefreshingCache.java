@@ -2,6 +2,7 @@ package dev.anvil.gateway.cache;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Ticker;
+import dev.anvil.gateway.cache.CacheStatistics.Result;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.memory.MemoryAccount;
@@ -34,6 +35,8 @@ final class RefreshingCache<K, V> {
     /** Held while an entry is stored, so that no outdated value is stored after a change has removed the entry. */
     private final ReentrantLock storeLock = new ReentrantLock();
 
+    private final CacheStatistics statistics = new CacheStatistics(Result.HIT, Result.MISS, Result.STALE);
+
     private volatile long changes;
 
     /** @param bytesOf the memory that a value needs, including what is parsed from it */
@@ -54,11 +57,20 @@ final class RefreshingCache<K, V> {
     Optional<V> find(K key) {
         Entry<V> entry = entries.getIfPresent(key);
         if (entry == null) {
+            statistics.count(Result.MISS);
             return reload(key);
         }
         boolean stale = entry.epoch < epoch.get();
         boolean mustReload = stale ? entry.mayRetry(ticker.read()) : entry.claimRefresh(ticker.read());
-        return mustReload ? refresh(key, entry) : Optional.of(entry.value);
+        if (mustReload) {
+            return refresh(key, entry);
+        }
+        statistics.count(entry.hasFailedRefresh() ? Result.STALE : Result.HIT);
+        return Optional.of(entry.value);
+    }
+
+    CacheStatistics statistics() {
+        return statistics;
     }
 
     Optional<V> reload(K key) {
@@ -129,6 +141,7 @@ final class RefreshingCache<K, V> {
     }
 
     private Optional<V> refresh(K key, Entry<V> entry) {
+        Result result = Result.MISS;
         try {
             return reload(key);
         } catch (ServiceFailure e) {
@@ -137,7 +150,10 @@ final class RefreshingCache<K, V> {
             }
             LOG.debug("Using an expired cache entry, because the refresh failed: {}", e.getMessage());
             entry.retryAfter(ticker.read() + RETRY.toNanos());
+            result = Result.STALE;
             return Optional.of(entry.value);
+        } finally {
+            statistics.count(result);
         }
     }
 
@@ -160,8 +176,12 @@ final class RefreshingCache<K, V> {
             return now - due >= 0 && refreshAtNanos.compareAndSet(due, now + RETRY.toNanos());
         }
 
+        boolean hasFailedRefresh() {
+            return retryAfterNanos != 0;
+        }
+
         boolean mayRetry(long now) {
-            return retryAfterNanos == 0 || now - retryAfterNanos >= 0;
+            return !hasFailedRefresh() || now - retryAfterNanos >= 0;
         }
 
         void retryAfter(long nanos) {

@@ -1,12 +1,16 @@
 package dev.anvil.gateway.sharedcache;
 
 import com.github.benmanes.caffeine.cache.Ticker;
+import dev.anvil.gateway.cache.CacheStatistics;
+import dev.anvil.gateway.cache.CacheStatistics.Result;
 import dev.anvil.gateway.catalogue.CatalogueChangeListener;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.StatefulRedisConnection;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * an entry that arrives after its lifetime is not stored. Entries are therefore never older than their lifetime, and
  * after a change it is sufficient to ignore the cache for that long.
  */
-final class RedisCache implements SharedCache, CatalogueChangeListener {
+final class RedisCache implements SharedCache, CatalogueChangeListener, MeterBinder {
     private static final Logger LOG = LoggerFactory.getLogger(RedisCache.class);
     private static final String READ = """
             local now = redis.call('TIME')
@@ -36,6 +40,7 @@ final class RedisCache implements SharedCache, CatalogueChangeListener {
     private final SharedCacheCipher cipher;
     private final byte[] lifetimeMillis;
     private final RecentChanges changes;
+    private final CacheStatistics statistics = new CacheStatistics(Result.HIT, Result.MISS, Result.UNAVAILABLE);
 
     RedisCache(RedisCacheConnection link, SharedCacheCipher cipher, Duration entryLifetime, Ticker ticker) {
         this.link = link;
@@ -55,18 +60,22 @@ final class RedisCache implements SharedCache, CatalogueChangeListener {
     @Override
     public byte[] find(Kind kind, String key, Supplier<byte[]> source) {
         if (changes.contains(kind, key)) {
+            statistics.count(Result.MISS);
             return source.get();
         }
         byte[] name = cipher.nameOf(kind, key);
         CachedEntry entry = read(name);
         if (entry == null) {
+            statistics.count(Result.UNAVAILABLE);
             return source.get();
         }
         Optional<byte[]> cached = cipher.decrypt(name, entry.encrypted());
         // Checked again, because a change may have been announced in the meantime.
         if (cached.isPresent() && !changes.contains(kind, key)) {
+            statistics.count(Result.HIT);
             return cached.get();
         }
+        statistics.count(Result.MISS);
         byte[] loaded = source.get();
         if (!changes.contains(kind, key)) {
             write(name, cipher.encrypt(name, loaded), entry.readMillis());
@@ -142,5 +151,10 @@ final class RedisCache implements SharedCache, CatalogueChangeListener {
     @Override
     public void everythingChanged() {
         changes.addAll();
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        statistics.bindTo(registry, "shared");
     }
 }

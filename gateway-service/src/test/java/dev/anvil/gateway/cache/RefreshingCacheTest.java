@@ -1,5 +1,6 @@
 package dev.anvil.gateway.cache;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -125,6 +126,24 @@ class RefreshingCacheTest {
         assertThat(cache.find("a")).contains("1");
         pass(Duration.ofMinutes(1));
         assertThatThrownBy(() -> cache.find("a")).isInstanceOf(ServiceFailure.class);
+    }
+
+    @Test
+    void countsEachLookUpByItsResult() {
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        cache.statistics().bindTo(meters, "values");
+        cache.find("a");
+        cache.find("a");
+        pass(Duration.ofSeconds(3));
+        cache.find("a");
+        unavailable = true;
+        cache.markAllStale();
+        for (int i = 0; i < 3; i++) {
+            cache.find("a");
+        }
+        assertThat(meters.get("anvil.cache.lookups").functionCounters())
+                .map(counter -> counter.getId().getTag("result") + "=" + (int) counter.count())
+                .containsExactlyInAnyOrder("hit=1", "miss=2", "stale=3");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.SslOptions;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.ByteArrayCodec;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -65,6 +66,25 @@ class RedisCacheIT {
         storedSecret = "secret-two";
         eventually(() -> find(two, APP).equals("secret-two"));
         assertThat(find(one, "ANOTHER")).isEqualTo("secret-two");
+    }
+
+    @Test
+    void lookUpsAreCountedByResult() throws Exception {
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        one.bindTo(meters);
+        for (String result : List.of("miss", "hit", "unavailable")) {
+            if (result.equals("unavailable")) {
+                linkOfOne.close();
+            }
+            eventually(() -> {
+                find(one, APP);
+                return meters.get("anvil.cache.lookups")
+                                .tags("cache", "shared", "result", result)
+                                .functionCounter()
+                                .count()
+                        > 0;
+            });
+        }
     }
 
     @Test
