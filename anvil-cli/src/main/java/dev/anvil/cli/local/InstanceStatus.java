@@ -123,6 +123,12 @@ record InstanceStatus(
                 .row("scheme", scheme + tolerance())
                 .row("coder", withAdvice(coder));
         warnings.forEach(warning -> summary.row("WARNING", warning));
+        nodes.stream()
+                .filter(Node::hasUnreachableDrives)
+                .forEach(node -> summary.row(
+                        "WARNING",
+                        "no other node reaches the drives of " + node.address()
+                                + ", so they do not count; `anvil status` on that node names the port"));
         List<Table> tables = new ArrayList<>(List.of(summary, serviceTable, nodeTable, driveTable));
         if (withTasks) {
             tables.add(taskTable());

@@ -94,6 +94,13 @@ public record ClusterHealthFinding(Level level, String title, String explanation
     }
 
     private static void addDriveFindings(Node node, List<ClusterHealthFinding> findings) {
+        if (node.hasUnreachableDrives()) {
+            findings.add(new ClusterHealthFinding(
+                    Level.BAD,
+                    "No other node reaches the drives of node " + node.address(),
+                    "They add no redundancy. Open the port that `anvil status` names on this node, or correct its address.",
+                    "/admin/cluster"));
+        }
         long unwritable = node.drives().stream()
                 .filter(drive -> drive.state().equals("down") || drive.state().equals("read-only"))
                 .count();

@@ -60,6 +60,13 @@ class ClusterHealthFindingTest {
     }
 
     @Test
+    void drivesThatNoOtherNodeReachesAreAFinding() {
+        assertThat(of(IDLE, RUNNING, storage("up", "unreachable", 50)))
+                .extracting(ClusterHealthFinding::title)
+                .containsExactly("No other node reaches the drives of node host:1");
+    }
+
+    @Test
     void decommissionedNodeIsNoFinding() {
         assertThat(of(IDLE, RUNNING, storage("up", "up", 50), storage("decommissioned", "up", 100)))
                 .isEmpty();

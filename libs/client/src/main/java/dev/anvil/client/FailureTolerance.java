@@ -20,11 +20,14 @@ import java.util.UUID;
  * @param nodes the number of nodes that may be lost with all of their drives
  */
 public record FailureTolerance(String scheme, int drives, int nodes) {
-    /** Returns empty if the nodes have no drives. Lost and removed drives do not count, those that are down do. */
+    /**
+     * Returns empty if the nodes have no drives. Drives that are lost, removed or unreachable for other nodes do not
+     * count; those that are down do.
+     */
     public static Optional<FailureTolerance> of(Collection<Node> nodes) {
         List<PlacementDrive> drives = nodes.stream()
                 .flatMap(node -> node.drives().stream()
-                        .filter(drive -> !drive.isGone())
+                        .filter(drive -> !drive.isGone() && !drive.isUnreachable())
                         .map(drive -> toPlacementDrive(node, drive)))
                 .toList();
         if (drives.isEmpty()) {

@@ -32,16 +32,24 @@ public record Node(
     /** The service with the first of these roles determines the address of the node. */
     private static final List<String> ROLES = List.of("gateway", "storage", "metadata", "membership", "gc-worker");
 
-    /** A drive of a node. The drives of an unreachable node have the state of the node. */
+    /** A drive of a node. The drives of a node that is not up have the state of the node. */
     public record Drive(String driveId, String state, long capacityBytes, long usedBytes) {
-        static Drive of(dev.anvil.membership.v1.Drive drive) {
-            String state = !drive.getReadable() ? "down" : drive.getWritable() ? "up" : "read-only";
+        private static final String UNREACHABLE = "unreachable";
+
+        static Drive of(dev.anvil.membership.v1.Drive drive, boolean unreachable) {
+            String usable = drive.getWritable() ? "up" : "read-only";
+            String state = !drive.getReadable() ? "down" : unreachable ? UNREACHABLE : usable;
             return new Drive(drive.getDriveId(), state, drive.getCapacityBytes(), drive.getUsedBytes());
         }
 
         /** Returns whether the node is removed or lost. */
         public boolean isGone() {
             return state.equals("lost") || state.equals("decommissioned");
+        }
+
+        /** Returns whether the node runs, but no other node can connect to its drives. */
+        public boolean isUnreachable() {
+            return state.equals(UNREACHABLE);
         }
 
         Drive withNodeState(String nodeState) {
@@ -85,6 +93,10 @@ public record Node(
                 drives.stream().mapToLong(Drive::capacityBytes).sum(),
                 drives.stream().mapToLong(Drive::usedBytes).sum(),
                 drives);
+    }
+
+    public boolean hasUnreachableDrives() {
+        return drives.stream().anyMatch(Drive::isUnreachable);
     }
 
     private static int rank(List<String> order, String value) {

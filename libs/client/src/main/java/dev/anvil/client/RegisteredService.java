@@ -29,7 +29,9 @@ public record RegisteredService(
                 node.getGrpcAddress(),
                 node.getZone(),
                 Instant.ofEpochMilli(node.getSinceMillis()),
-                node.getDrivesList().stream().map(Node.Drive::of).toList());
+                node.getDrivesList().stream()
+                        .map(drive -> Node.Drive.of(drive, node.getUnreachable()))
+                        .toList());
     }
 
     /** Returns the id of the node that the service belongs to. */

@@ -2,6 +2,8 @@ package dev.anvil.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.membership.v1.NodeState;
+import dev.anvil.membership.v1.Role;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -38,5 +40,25 @@ class FailureToleranceTest {
     void drivesThatAreDownCountAndLostOnesDoNot() {
         assertThat(FailureTolerance.of(nodes(6, 1, "down"))).isPresent();
         assertThat(FailureTolerance.of(nodes(6, 1, "lost"))).isEmpty();
+    }
+
+    @Test
+    void drivesThatNoOtherNodeReachesDoNotCount() {
+        var view = dev.anvil.membership.v1.ClusterView.newBuilder();
+        for (int number = 0; number < 6; number++) {
+            view.addNodesBuilder()
+                    .setNodeId("node-" + number)
+                    .setRole(Role.ROLE_STORAGE)
+                    .setState(NodeState.NODE_STATE_UP)
+                    .setUnreachable(number >= 2)
+                    .addDrivesBuilder()
+                    .setDriveId(new UUID(number, 0).toString())
+                    .setReadable(true)
+                    .setWritable(true);
+        }
+        List<Node> nodes = ClusterView.of(view.build()).nodes();
+
+        assertThat(nodes).filteredOn(Node::hasUnreachableDrives).hasSize(4);
+        assertThat(FailureTolerance.of(nodes).map(FailureTolerance::drives)).contains(1);
     }
 }

@@ -5,8 +5,10 @@ import dev.anvil.libp2p.hostkey.PeerId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,6 +52,19 @@ final class AnnouncedAddressMonitor {
 
     List<String> warnings() {
         return unreachable.stream().map(AnnouncedAddressMonitor::warning).toList();
+    }
+
+    /** Returns them as {@code HOST:PORT}. Includes that of the API, whose port the drives share in a network. */
+    Set<String> unreachableTcpAddresses() {
+        Set<String> found = new HashSet<>();
+        for (PublicAddress address : unreachable) {
+            switch (address) {
+                case PublicAddress.Api api -> found.add(api.address().toString());
+                case PublicAddress.Drives drives -> found.add(drives.address().toString());
+                case PublicAddress.Cluster _ -> {}
+            }
+        }
+        return found;
     }
 
     /** Checks the addresses if they changed or the last check was long ago. Returns the pause until the next call. */

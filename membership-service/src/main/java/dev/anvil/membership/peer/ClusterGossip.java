@@ -163,7 +163,9 @@ public final class ClusterGossip implements AutoCloseable {
 
     /** Returns the pause until the next call. */
     Duration checkAnnouncedAddresses() throws InterruptedException {
-        return reachability.checkIfDue();
+        Duration pause = reachability.checkIfDue();
+        roster.updateUnreachableAddresses(reachability.unreachableTcpAddresses());
+        return pause;
     }
 
     int unreachableAddresses() {

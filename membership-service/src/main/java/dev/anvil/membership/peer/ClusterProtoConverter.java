@@ -66,6 +66,7 @@ public final class ClusterProtoConverter {
                         .toList())
                 .setProcessNodeId(announcement.processNodeId())
                 .setName(announcement.name())
+                .setUnreachable(announcement.unreachable())
                 .build();
     }
 
@@ -120,7 +121,8 @@ public final class ClusterProtoConverter {
                                 .map(MembershipProtoConverter::drive)
                                 .toList(),
                         node.getProcessNodeId(),
-                        node.getName()),
+                        node.getName(),
+                        node.getUnreachable()),
                 MembershipProtoConverter.state(node.getState())
                         .orElseThrow(() -> new IllegalArgumentException("unknown state of a node")),
                 Instant.ofEpochMilli(node.getSinceMillis()));

@@ -13,6 +13,7 @@ import java.util.Set;
  *
  * @param processNodeId a node id that all services of one process share; empty for a service that runs alone
  * @param name the name of the node for operators, which is not unique; empty if it has none
+ * @param unreachable no other member reaches the address; the member that the node is registered with adds this
  */
 public record Announcement(
         NodeId node,
@@ -21,7 +22,8 @@ public record Announcement(
         String zone,
         List<DriveView> drives,
         String processNodeId,
-        String name) {
+        String name,
+        boolean unreachable) {
     /** A longer list is a mistake or an attack. */
     public static final int MAX_DRIVES = 1_000;
 
@@ -52,6 +54,21 @@ public record Announcement(
         this(node, role, address, zone, drives, "", "");
     }
 
+    public Announcement(
+            NodeId node,
+            NodeRole role,
+            String address,
+            String zone,
+            List<DriveView> drives,
+            String processNodeId,
+            String name) {
+        this(node, role, address, zone, drives, processNodeId, name, false);
+    }
+
+    Announcement asUnreachable() {
+        return new Announcement(node, role, address, zone, drives, processNodeId, name, true);
+    }
+
     /** Returns whether this is the node with the given id, or a service of the process with that id. */
     public boolean belongsTo(NodeId id) {
         return node.equals(id) || processNodeId.equals(id.toString());
@@ -69,7 +86,8 @@ public record Announcement(
                 zone,
                 drives.stream().filter(drive -> !removed.contains(drive.id())).toList(),
                 processNodeId,
-                name);
+                name,
+                unreachable);
     }
 
     boolean differsOnlyInUse(Announcement other) {
@@ -79,6 +97,7 @@ public record Announcement(
                 || !zone.equals(other.zone)
                 || !processNodeId.equals(other.processNodeId)
                 || !name.equals(other.name)
+                || unreachable != other.unreachable
                 || drives.size() != other.drives.size()) {
             return false;
         }

@@ -53,6 +53,11 @@ public final class ConcurrentRoster {
         }
     }
 
+    /** Records which addresses of the nodes that are registered with this member no other member reaches. */
+    public void updateUnreachableAddresses(Set<String> addresses) {
+        change(() -> roster.updateUnreachableAddresses(addresses, clock.instant()));
+    }
+
     /** Accepts the request of an operator, received by this or another member. */
     public void addIntent(OperatorIntent intent) {
         change(() -> roster.addIntent(intent, clock.instant()));

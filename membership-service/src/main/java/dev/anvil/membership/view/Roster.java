@@ -3,6 +3,7 @@ package dev.anvil.membership.view;
 import dev.anvil.membership.view.AnnouncementRefusedException.Reason;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +46,7 @@ final class Roster {
     private final Map<String, OperatorIntent> intents = new TreeMap<>();
     private final LostNodes lost = new LostNodes();
     private List<NodeEntry> remoteNodes = List.of();
+    private Set<String> unreachableAddresses = Set.of();
     private boolean joining;
     private long version;
     private boolean settling;
@@ -195,8 +197,22 @@ final class Roster {
     /** Returns the nodes that are registered with this member. */
     List<NodeEntry> localNodes() {
         return entries.values().stream()
-                .map(entry -> new NodeEntry(entry.announcement, entry.state, entry.since))
+                .map(entry -> new NodeEntry(withReachability(entry.announcement), entry.state, entry.since))
                 .toList();
+    }
+
+    private Announcement withReachability(Announcement announcement) {
+        return announcement.role() == NodeRole.STORAGE && unreachableAddresses.contains(announcement.address())
+                ? announcement.asUnreachable()
+                : announcement;
+    }
+
+    /** Records which addresses of the nodes that are registered with this member no other member reaches. */
+    void updateUnreachableAddresses(Set<String> addresses, Instant now) {
+        if (!addresses.equals(unreachableAddresses)) {
+            unreachableAddresses = Set.copyOf(addresses);
+            incrementVersion(now);
+        }
     }
 
     /** The stream broke, because of a crash or a network failure. */

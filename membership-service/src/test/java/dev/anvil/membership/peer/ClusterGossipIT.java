@@ -22,6 +22,7 @@ import dev.anvil.membership.view.NodeEntry;
 import dev.anvil.membership.view.OperatorIntent;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.log.LogRateLimiter;
 import dev.anvil.runtime.membership.DriveView;
@@ -33,6 +34,7 @@ import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +45,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -74,6 +77,7 @@ class ClusterGossipIT {
                         Duration.ofSeconds(5)),
                 InstantSource.system());
         final ClusterGossip gossip;
+        final Host host;
 
         Participant(ClusterSecret secret, String bootstrap) throws InterruptedException {
             assertThat(data.toFile().mkdir()).isTrue();
@@ -92,8 +96,8 @@ class ClusterGossipIT {
                     Duration.ofMinutes(10),
                     Duration.ofMinutes(1),
                     Duration.ofSeconds(30));
-            gossip = new ClusterGossip(
-                    settings, InstantSource.system(), roster, host(settings.listenAddresses()), secret, meters);
+            host = host(settings.listenAddresses());
+            gossip = new ClusterGossip(settings, InstantSource.system(), roster, host, secret, meters);
             roster.register().announce(new Announcement(node, NodeRole.GATEWAY, "127.0.0.1:1", "", List.of()));
             gossip.start();
             open.add(gossip);
@@ -164,6 +168,30 @@ class ClusterGossipIT {
                 .extracting(NodeEntry::announcement)
                 .extracting(Announcement::node)
                 .doesNotContain(third.node);
+    }
+
+    @Test
+    void otherMembersLearnThatDrivesAreUnreachable() throws Exception {
+        Participant first = new Participant(OURS, "");
+        Participant second = new Participant(OURS, first.gossip.address());
+        await(() -> first.upNodes() == 2 && second.upNodes() == 2);
+        NodeId storage = NodeId.create();
+        String process = OwnNodeId.of(second.host.peerId()).node().toString();
+        BiConsumer<String, Boolean> announceAndAwait = (address, unreachable) -> {
+            ConcurrentRoster.Registration registration = second.roster.register();
+            registration.announce(new Announcement(storage, NodeRole.STORAGE, address, "", List.of(), process, ""));
+            await(() -> first.roster.view().members().stream()
+                    .map(NodeEntry::announcement)
+                    .anyMatch(node -> node.address().equals(address) && node.unreachable() == unreachable));
+            registration.leave();
+        };
+
+        try (BackgroundTask checks = new BackgroundTask("checks", second.gossip::checkAnnouncedAddresses);
+                ServerSocket listening = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            checks.start();
+            announceAndAwait.accept("127.0.0.1:1", true);
+            announceAndAwait.accept("127.0.0.1:" + listening.getLocalPort(), false);
+        }
     }
 
     @Test
