@@ -3,6 +3,7 @@ package dev.anvil.catalogue.peer;
 import com.google.protobuf.ByteString;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
+import dev.anvil.model.PointInTime;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.message.UuidBytes;
 import java.util.Collection;
@@ -10,10 +11,15 @@ import java.util.List;
 
 /** Converts the ids of buckets, blobs and shards to and from the 16 bytes in protobuf messages. */
 public final class IdBytesConverter {
+    private static final int UUID_BYTES = 16;
+
     private IdBytesConverter() {}
 
+    /** A point in time follows the 16 bytes as text. Calls that cannot read the past refuse such an id. */
     public static ByteString of(BucketId bucket) {
-        return UuidBytes.of(bucket.value());
+        ByteString id = UuidBytes.of(bucket.value());
+        PointInTime at = bucket.at();
+        return at == null ? id : id.concat(ByteString.copyFromUtf8(at.toString()));
     }
 
     public static ByteString of(BlobId blob) {
@@ -34,6 +40,14 @@ public final class IdBytesConverter {
 
     public static BucketId bucket(ByteString bytes) {
         return new BucketId(UuidBytes.toUuid(bytes));
+    }
+
+    /** For calls that can also read a bucket as it was at a point in time. */
+    public static BucketId bucketToRead(ByteString bytes) {
+        return bytes.size() <= UUID_BYTES
+                ? bucket(bytes)
+                : bucket(bytes.substring(0, UUID_BYTES))
+                        .at(PointInTime.parse(bytes.substring(UUID_BYTES).toStringUtf8()));
     }
 
     public static BlobId blob(ByteString bytes) {
