@@ -45,6 +45,22 @@
       <artifactId>policy</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.anvil</groupId>
+      <artifactId>s3-protocol</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
+      <artifactId>signatures</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
+      <artifactId>s3-select</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
+      <artifactId>version-copier</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
       <exclusions>
@@ -82,10 +98,6 @@
     <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>

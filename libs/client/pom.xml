@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>dev.anvil</groupId>
+      <artifactId>s3-protocol</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
       <artifactId>shared-proto</artifactId>
     </dependency>
     <dependency>

@@ -5,7 +5,6 @@ import dev.anvil.cli.auth.AuthCommands;
 import dev.anvil.cli.auth.ConfigureCommand;
 import dev.anvil.cli.auth.LoginCommand;
 import dev.anvil.cli.bucket.BucketCommands;
-import dev.anvil.cli.completion.CompletionCommand;
 import dev.anvil.cli.local.DownCommand;
 import dev.anvil.cli.local.LogsCommand;
 import dev.anvil.cli.local.StatusCommand;

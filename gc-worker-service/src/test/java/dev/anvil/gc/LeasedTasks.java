@@ -1,6 +1,6 @@
 package dev.anvil.gc;
 
-import dev.anvil.catalogue.Task;
+import dev.anvil.catalogue.queue.Task;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.task.TaskState;
 import dev.anvil.model.task.TaskType;

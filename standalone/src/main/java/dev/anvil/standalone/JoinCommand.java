@@ -7,7 +7,7 @@ import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.Node;
+import dev.anvil.client.NodeInfo;
 import dev.anvil.standalone.join.JoinToken;
 import dev.anvil.standalone.join.Joining;
 import dev.anvil.standalone.node.OwnAddress;
@@ -112,8 +112,8 @@ final class JoinCommand implements Callable<Integer> {
         }
         try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
             long end = System.nanoTime() + VISIBLE_WITHIN.toNanos();
-            List<Node> nodes = server.administration().clusterView().nodes();
-            while (Node.counts(nodes).getOrDefault("up", 0L) < 2) {
+            List<NodeInfo> nodes = server.administration().clusterView().nodes();
+            while (NodeInfo.counts(nodes).getOrDefault("up", 0L) < 2) {
                 if (System.nanoTime() > end) {
                     throw new ClientFailure("the node runs, but found no other node of the cluster within "
                             + VISIBLE_WITHIN.toSeconds() + " s: see " + folder.log());

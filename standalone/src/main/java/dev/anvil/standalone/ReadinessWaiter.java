@@ -1,8 +1,8 @@
 package dev.anvil.standalone;
 
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.ClusterView;
-import dev.anvil.client.Node;
+import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.NodeInfo;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.MembershipClient;
 import dev.anvil.standalone.service.Services;
@@ -33,11 +33,11 @@ final class ReadinessWaiter {
         }
     }
 
-    private static void await(UpSettings settings, String host, Supplier<ClusterView> view, StartupProgress progress)
+    private static void await(UpSettings settings, String host, Supplier<ClusterInfo> view, StartupProgress progress)
             throws InterruptedException {
         int expected = settings.roles().runs(ServiceRole.STORAGE) ? settings.drives() : 0;
         long end = System.nanoTime() + TIMEOUT.toNanos();
-        List<Node.Drive> drives = drives(view.get(), host);
+        List<NodeInfo.Drive> drives = drives(view.get(), host);
         // A node announces all of its drives at once.
         while (drives.isEmpty() && expected > 0) {
             if (System.nanoTime() > end) {
@@ -52,7 +52,7 @@ final class ReadinessWaiter {
     }
 
     /** Full and broken drives do not prevent the start, since the other drives can serve all objects. */
-    static Optional<String> warning(List<Node.Drive> drives, int expected) {
+    static Optional<String> warning(List<NodeInfo.Drive> drives, int expected) {
         long writable =
                 drives.stream().filter(drive -> drive.state().equals("up")).count();
         return writable >= expected
@@ -69,7 +69,7 @@ final class ReadinessWaiter {
     }
 
     /** Returns this node's drives in any state, or all drives if the host is unknown. */
-    static List<Node.Drive> drives(ClusterView view, String host) {
+    static List<NodeInfo.Drive> drives(ClusterInfo view, String host) {
         return view.services().stream()
                 .filter(service -> SERVING.contains(service.state())
                         && (host.isEmpty() || service.host().equals(host)))

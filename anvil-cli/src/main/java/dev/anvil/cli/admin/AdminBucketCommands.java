@@ -4,7 +4,7 @@ import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.BucketDetail;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.Usage;
+import dev.anvil.client.UsageInfo;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,7 +66,7 @@ final class AdminBucketCommands {
         });
     }
 
-    private record BucketWithUsage(BucketDetail bucket, Usage usage) {}
+    private record BucketWithUsage(BucketDetail bucket, UsageInfo usage) {}
 
     @Command(
             name = "show",
@@ -81,7 +81,7 @@ final class AdminBucketCommands {
 
     private static String text(BucketWithUsage details) {
         BucketDetail bucket = details.bucket();
-        Usage usage = details.usage();
+        UsageInfo usage = details.usage();
         return "bucket    " + bucket.name()
                 + "\ntenant    " + bucket.tenant()
                 + "\nregion    " + bucket.region()

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
         description =
                 "Manage regions, tenants, apps, policies, buckets, replications, background tasks, nodes, administrators and keys.",
         mixinStandardHelpOptions = true,
-        modelTransformer = VerbOrder.class,
+        modelTransformer = SubcommandOrder.class,
         footer = {
             "",
             "Create a tenant:",

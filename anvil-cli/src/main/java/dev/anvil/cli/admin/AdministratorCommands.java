@@ -3,8 +3,8 @@ package dev.anvil.cli.admin;
 import dev.anvil.cli.argument.Expiry;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.App;
 import dev.anvil.client.AppAdminRole;
+import dev.anvil.client.AppInfo;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +80,7 @@ final class AdministratorCommands {
     @Command(name = "show", description = "Show an administrator.", mixinStandardHelpOptions = true)
     int show(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin Owner owner) {
         String user = name.value();
-        return admin.run(server -> server.app(owner.tenant, user), App::text);
+        return admin.run(server -> server.app(owner.tenant, user), AppInfo::text);
     }
 
     @Command(

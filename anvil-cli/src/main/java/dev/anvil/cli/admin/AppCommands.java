@@ -3,9 +3,9 @@ package dev.anvil.cli.admin;
 import dev.anvil.cli.argument.DurationArgument;
 import dev.anvil.cli.argument.Expiry;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.App;
 import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.AppCredentials;
+import dev.anvil.client.AppInfo;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.model.AppPolicy;
 import java.time.Duration;
@@ -139,7 +139,7 @@ final class AppCommands {
             mixinStandardHelpOptions = true)
     int show(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin Owner owner) {
         String app = name.value();
-        return admin.run(server -> server.app(owner.tenant, app), App::text);
+        return admin.run(server -> server.app(owner.tenant, app), AppInfo::text);
     }
 
     /** Mutually exclusive options. */
@@ -185,7 +185,7 @@ final class AppCommands {
                         state == null ? null : state.enable,
                         role,
                         expires == null ? null : expires.at()),
-                App::text);
+                AppInfo::text);
     }
 
     @Command(

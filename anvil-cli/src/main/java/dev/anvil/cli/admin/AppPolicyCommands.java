@@ -1,7 +1,7 @@
 package dev.anvil.cli.admin;
 
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.App;
+import dev.anvil.client.AppInfo;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.PolicyTestResult;
 import dev.anvil.model.AppPolicy;
@@ -28,7 +28,7 @@ final class AppPolicyCommands {
     int revoke(@Mixin AdminCommandMixin admin, @Mixin AppPolicyOptions options) {
         return admin.run(
                 server -> {
-                    App app = server.app(options.tenant(), options.app());
+                    AppInfo app = server.app(options.tenant(), options.app());
                     if (!app.policies().contains(options.policy())) {
                         throw new ClientFailure("app '" + app.name() + "' has no policy " + options.policy()
                                 + "; its policies: " + policies(app));
@@ -38,7 +38,7 @@ final class AppPolicyCommands {
                 app -> "policies of " + app.name() + ": " + policies(app));
     }
 
-    private static String policies(App app) {
+    private static String policies(AppInfo app) {
         return app.policies().isEmpty()
                 ? "none"
                 : app.policies().stream().map(AppPolicy::toString).collect(Collectors.joining(" "));

@@ -1,7 +1,7 @@
 package dev.anvil.cli.admin;
 
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.IdentityProvider;
+import dev.anvil.client.IdentityProviderInfo;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -56,7 +56,7 @@ final class IdentityProviderCommands {
         return admin.run(server -> server.identityProviders(tenant), IdentityProviderCommands::text);
     }
 
-    private static String text(List<IdentityProvider> providers) {
+    private static String text(List<IdentityProviderInfo> providers) {
         if (providers.isEmpty()) {
             return "none";
         }

@@ -4,9 +4,9 @@ import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.ClusterView;
+import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DriveShardCount;
-import dev.anvil.client.Node;
+import dev.anvil.client.NodeInfo;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,8 +59,8 @@ final class NodeCommands {
         return admin.run(server -> find(server, node), NodeCommands::text);
     }
 
-    private static Node find(AdminServiceClient server, String id) {
-        List<Node> found = server.clusterView().nodes().stream()
+    private static NodeInfo find(AdminServiceClient server, String id) {
+        List<NodeInfo> found = server.clusterView().nodes().stream()
                 .filter(node -> node.nodeId().equals(id) || node.name().equals(id))
                 .toList();
         return switch (found.size()) {
@@ -73,7 +73,7 @@ final class NodeCommands {
         };
     }
 
-    private static String text(Node node) {
+    private static String text(NodeInfo node) {
         Table drives = new Table("DRIVE", "STATE", "USED", "CAPACITY");
         node.drives()
                 .forEach(drive -> drives.row(
@@ -114,7 +114,7 @@ final class NodeCommands {
             throws InterruptedException {
         return admin.run(
                 server -> {
-                    ClusterView view = server.setNodeState(node, "draining", false);
+                    ClusterInfo view = server.setNodeState(node, "draining", false);
                     while (wait && countShards(server, node) > 0) {
                         Thread.sleep(POLL_INTERVAL_MILLIS);
                     }

@@ -3,7 +3,7 @@ package dev.anvil.cli.admin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.Region;
+import dev.anvil.client.RegionInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,7 +49,7 @@ final class RegionCommands {
                         + "\ncreated   " + region.created());
     }
 
-    private static Region find(AdminServiceClient server, String name) {
+    private static RegionInfo find(AdminServiceClient server, String name) {
         return server.regions().stream()
                 .filter(region -> region.name().equals(name))
                 .findFirst()

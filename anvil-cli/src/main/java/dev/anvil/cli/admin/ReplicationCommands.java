@@ -3,7 +3,7 @@ package dev.anvil.cli.admin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.Replication;
+import dev.anvil.client.ReplicationInfo;
 import java.io.Console;
 import java.net.URI;
 import java.time.Duration;
@@ -95,14 +95,14 @@ final class ReplicationCommands {
         return admin.run(AdminServiceClient::replications, ReplicationCommands::text);
     }
 
-    private static String text(List<Replication> replications) {
+    private static String text(List<ReplicationInfo> replications) {
         if (replications.isEmpty()) {
             return "no bucket is replicated";
         }
         Table table = new Table("BUCKET", "TARGET", "TO COPY", "BEHIND", "STATE");
         Instant now = Instant.now();
-        for (Replication replication : replications) {
-            Replication.Progress progress = replication.progress();
+        for (ReplicationInfo replication : replications) {
+            ReplicationInfo.Progress progress = replication.progress();
             if (progress == null) {
                 table.row(replication.bucket(), replication.target(), "-", "-", replication.state());
             } else {

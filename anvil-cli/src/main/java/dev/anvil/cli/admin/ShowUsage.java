@@ -4,7 +4,7 @@ import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.BucketDetail;
-import dev.anvil.client.Usage;
+import dev.anvil.client.UsageInfo;
 import dev.anvil.model.Quota;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -27,7 +27,7 @@ final class ShowUsage implements Callable<Integer> {
     @Option(names = "--bucket", paramLabel = "BUCKET", description = "Show only this bucket.")
     private @Nullable String bucket;
 
-    private record Line(String name, Usage usage, Quota quota) {}
+    private record Line(String name, UsageInfo usage, Quota quota) {}
 
     @Override
     public Integer call() {

@@ -2,7 +2,7 @@ package dev.anvil.cli.admin;
 
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.Task;
+import dev.anvil.client.TaskInfo;
 import dev.anvil.model.task.TaskState;
 import dev.anvil.model.task.TaskType;
 import java.util.Optional;
@@ -62,7 +62,7 @@ final class TaskCommands {
         return admin.run(server -> server.task(taskId), TaskCommands::text);
     }
 
-    private static String text(Task task) {
+    private static String text(TaskInfo task) {
         return "task        " + task.taskId()
                 + "\ntype        " + task.type()
                 + "\npriority    " + task.priority()

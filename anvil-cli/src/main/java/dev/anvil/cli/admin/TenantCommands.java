@@ -4,8 +4,8 @@ import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.Tenant;
-import dev.anvil.client.Usage;
+import dev.anvil.client.TenantInfo;
+import dev.anvil.client.UsageInfo;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,15 +55,15 @@ final class TenantCommands {
         });
     }
 
-    private record TenantWithUsage(Tenant tenant, Usage usage) {}
+    private record TenantWithUsage(TenantInfo tenant, UsageInfo usage) {}
 
     @Command(name = "show", description = "Show a tenant with its quota and usage.", mixinStandardHelpOptions = true)
     int show(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String tenantName = name.value();
         return admin.run(
                 server -> new TenantWithUsage(server.tenant(tenantName), server.tenantUsage(tenantName)), details -> {
-                    Tenant tenant = details.tenant();
-                    Usage usage = details.usage();
+                    TenantInfo tenant = details.tenant();
+                    UsageInfo usage = details.usage();
                     return "tenant        " + tenant.name()
                             + "\ndisplay name  " + tenant.displayName()
                             + "\ne-mail        " + tenant.email()

@@ -2,7 +2,7 @@ package dev.anvil.cli.local;
 
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.Node;
+import dev.anvil.client.NodeInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ record InstanceStatus(
         List<Service> services,
         List<Task> tasks,
         List<Memory> memory,
-        List<Node> nodes,
+        List<NodeInfo> nodes,
         List<Drive> drives,
         String scheme,
         int toleratedLosses,
@@ -124,7 +124,7 @@ record InstanceStatus(
                 .row("coder", withAdvice(coder));
         warnings.forEach(warning -> summary.row("WARNING", warning));
         nodes.stream()
-                .filter(Node::hasUnreachableDrives)
+                .filter(NodeInfo::hasUnreachableDrives)
                 .forEach(node -> summary.row(
                         "WARNING",
                         "no other node reaches the drives of " + node.address()
@@ -156,7 +156,7 @@ record InstanceStatus(
     }
 
     private String nodeCounts() {
-        return Node.counts(nodes).entrySet().stream()
+        return NodeInfo.counts(nodes).entrySet().stream()
                 .map(entry -> entry.getValue() + " " + entry.getKey())
                 .collect(Collectors.joining(", "));
     }

@@ -27,8 +27,8 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        InstanceStatus status = new StatusSurvey(data.folder()).status();
+        InstanceStatus status = new InstanceStatusReader(data.folder()).status();
         output.show(status, () -> status.text(tasks, memory));
-        return status.state().equals(StatusSurvey.READY) ? 0 : 1;
+        return status.state().equals(InstanceStatusReader.READY) ? 0 : 1;
     }
 }

@@ -176,11 +176,11 @@ public final class MinioImport implements AutoCloseable {
     private Result importAll(
             Mode mode, List<String> buckets, List<Path> drives, String tenant, AdminServiceClient server)
             throws IOException, InterruptedException {
-        List<BucketSettings> prepared = new ArrayList<>();
+        List<BucketSettingsImport> prepared = new ArrayList<>();
         List<ImportProgress.Result> results = new ArrayList<>();
         List<String> selected = new ArrayList<>();
         for (String bucket : buckets) {
-            BucketSettings settings = new BucketSettings(minio, anvil, bucket, problems);
+            BucketSettingsImport settings = new BucketSettingsImport(minio, anvil, bucket, problems);
             try {
                 if (settings.prepare(mode == Mode.AGAIN)) {
                     prepared.add(settings);
@@ -204,13 +204,13 @@ public final class MinioImport implements AutoCloseable {
             String bucket = selected.get(i);
             Set<String> hidden = new TreeSet<>();
             for (Path drive : drives) {
-                hidden.addAll(HiddenObjects.find(drive, bucket));
+                hidden.addAll(UnlistedObjectFinder.find(drive, bucket));
             }
             results.add(compare(minio, anvil, bucket, prepared.get(i).hasObjectLock(), false, hidden));
         }
         Result result = new Result(users, results, problems);
         if (mode == Mode.FINISH_WITHOUT_MISSING || mode == Mode.FINISH && result.isEqual()) {
-            for (BucketSettings settings : prepared) {
+            for (BucketSettingsImport settings : prepared) {
                 settings.finish(server);
             }
         }
@@ -262,7 +262,7 @@ public final class MinioImport implements AutoCloseable {
         List<String> existing = buckets(minio);
         for (String bucket : buckets) {
             if (existing.contains(bucket)) {
-                boolean objectLock = new BucketSettings(minio, anvil, bucket, problems).hasObjectLock();
+                boolean objectLock = new BucketSettingsImport(minio, anvil, bucket, problems).hasObjectLock();
                 results.add(compare(anvil, minio, bucket, objectLock, true, List.of()));
             } else {
                 problems.add("bucket " + bucket + ": it does not exist in MinIO. Create it there to copy its objects");

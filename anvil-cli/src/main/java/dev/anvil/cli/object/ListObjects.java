@@ -6,7 +6,7 @@ import dev.anvil.cli.output.Output;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.ObjectEntry;
-import dev.anvil.client.ObjectPage;
+import dev.anvil.client.ObjectEntryPage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -62,7 +62,8 @@ final class ListObjects implements Callable<Integer> {
         List<ObjectEntry> objects = new ArrayList<>();
         String token = "";
         do {
-            ObjectPage page = server.objects().list(location.bucket(), location.key(), recursive ? "" : "/", token);
+            ObjectEntryPage page =
+                    server.objects().list(location.bucket(), location.key(), recursive ? "" : "/", token);
             folders.addAll(page.prefixes());
             objects.addAll(page.objects());
             token = page.nextToken();

@@ -5,7 +5,7 @@ import dev.anvil.cli.output.Output;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.ObjectEntry;
-import dev.anvil.client.ObjectPage;
+import dev.anvil.client.ObjectEntryPage;
 import dev.anvil.client.ObjectServiceClient;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,7 @@ final class RemoveObjects implements Callable<Integer> {
     /** Always requests the first page, because the objects of the previous one are deleted. */
     private static long removeAll(ObjectServiceClient objects, ObjectReference target) {
         long removed = 0;
-        ObjectPage page;
+        ObjectEntryPage page;
         do {
             page = objects.list(target.bucket(), target.key(), "", "");
             for (ObjectEntry entry : page.objects()) {

@@ -1,6 +1,6 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.AuditLine;
+import dev.anvil.client.AuditEntryInfo;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import java.util.List;
@@ -25,10 +25,11 @@ final class AuditController {
 
     @GetMapping("/admin/audit")
     String audit(@RequestParam(defaultValue = "") String q, ConsoleSession session, Model model) {
-        List<AuditLine> lines = client.administration(session).audit(q.isBlank() ? MAX_SHOWN : MAX_SEARCHED).stream()
-                .filter(line -> matches(line, q.strip().toLowerCase(Locale.ROOT)))
-                .limit(MAX_SHOWN)
-                .toList();
+        List<AuditEntryInfo> lines =
+                client.administration(session).audit(q.isBlank() ? MAX_SHOWN : MAX_SEARCHED).stream()
+                        .filter(line -> matches(line, q.strip().toLowerCase(Locale.ROOT)))
+                        .limit(MAX_SHOWN)
+                        .toList();
         model.addAttribute("lines", lines);
         model.addAttribute("q", q);
         model.addAttribute("searched", MAX_SEARCHED);
@@ -36,7 +37,7 @@ final class AuditController {
     }
 
     /** Returns whether the line contains all words. */
-    static boolean matches(AuditLine line, String words) {
+    static boolean matches(AuditEntryInfo line, String words) {
         String text = String.join(" ", line.actor(), line.action(), line.subject(), line.detail())
                 .toLowerCase(Locale.ROOT);
         return Stream.of(words.split(" ")).allMatch(text::contains);

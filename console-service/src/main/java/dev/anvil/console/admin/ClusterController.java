@@ -1,9 +1,9 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.ClusterView;
+import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.FailureTolerance;
-import dev.anvil.client.Node;
+import dev.anvil.client.NodeInfo;
 import dev.anvil.client.TaskCounts;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
@@ -35,11 +35,11 @@ final class ClusterController {
 
     @GetMapping("/admin/cluster")
     String cluster(ConsoleSession session, Model model) {
-        ClusterView cluster = client.administration(session).clusterView();
-        List<Node> members = cluster.nodes().stream()
+        ClusterInfo cluster = client.administration(session).clusterView();
+        List<NodeInfo> members = cluster.nodes().stream()
                 .filter(node -> !node.state().equals(DECOMMISSIONED))
                 .toList();
-        List<Node.Drive> drives =
+        List<NodeInfo.Drive> drives =
                 members.stream().flatMap(node -> node.drives().stream()).toList();
         model.addAttribute("region", cluster.region());
         model.addAttribute("warnings", cluster.warnings());
@@ -57,7 +57,7 @@ final class ClusterController {
         model.addAttribute(
                 "drivesAway",
                 drives.stream().filter(drive -> !drive.state().equals("up")).count());
-        model.addAttribute("space", Space.of(members));
+        model.addAttribute("space", DriveSpace.of(members));
         model.addAttribute("redundancy", FailureTolerance.of(members).orElse(null));
         return "admin/cluster";
     }
@@ -77,21 +77,21 @@ final class ClusterController {
     }
 
     private void addNode(String id, ConsoleSession session, Model model) {
-        List<Node> nodes = client.administration(session).clusterView().nodes();
-        Node chosen = nodes.stream()
+        List<NodeInfo> nodes = client.administration(session).clusterView().nodes();
+        NodeInfo chosen = nodes.stream()
                 .filter(node -> node.nodeId().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
                         HttpStatus.NOT_FOUND, "The node is unknown", "It may have left the cluster. Reload the page."));
-        List<Node> others = nodes.stream()
+        List<NodeInfo> others = nodes.stream()
                 .filter(node -> !node.equals(chosen) && node.state().equals("up"))
                 .toList();
         model.addAttribute("node", chosen);
-        model.addAttribute("elsewhere", Space.of(others));
+        model.addAttribute("elsewhere", DriveSpace.of(others));
         model.addAttribute("redundancy", FailureTolerance.of(others).orElse(null));
     }
 
-    /** The number of damaged objects. The parameters are those of {@link Progress}. */
+    /** The number of damaged objects. The parameters are those of {@link ProgressEstimate}. */
     @GetMapping("/admin/cluster/repairs")
     String repairs(
             @RequestParam(defaultValue = "0") long since,
@@ -101,7 +101,7 @@ final class ClusterController {
         TaskCounts tasks = client.administration(session).countTasks();
         long left = ClusterHealthFinding.count(tasks, "repair-blob", "pending")
                 + ClusterHealthFinding.count(tasks, "repair-blob", "running");
-        model.addAttribute("repairs", Progress.of(clock.instant(), since, first, left));
+        model.addAttribute("repairs", ProgressEstimate.of(clock.instant(), since, first, left));
         model.addAttribute("failed", ClusterHealthFinding.count(tasks, "repair-blob", "dead-letter"));
         return "admin/progress :: repairs";
     }
@@ -118,7 +118,7 @@ final class ClusterController {
                 .mapToLong(DriveShardCount::shards)
                 .sum();
         model.addAttribute("node", node);
-        model.addAttribute("shards", Progress.of(clock.instant(), since, first, left));
+        model.addAttribute("shards", ProgressEstimate.of(clock.instant(), since, first, left));
         return "admin/progress :: drain";
     }
 
@@ -137,7 +137,7 @@ final class ClusterController {
                 throw new ProblemException(
                         HttpStatus.BAD_REQUEST, "Unknown state '" + state + "'", "Use the buttons of the page.");
         };
-        ClusterView _ = client.administration(session).setNodeState(node, state, acceptLoss);
+        ClusterInfo _ = client.administration(session).setNodeState(node, state, acceptLoss);
         Notice.success(response, done);
         return "redirect:/admin/cluster";
     }

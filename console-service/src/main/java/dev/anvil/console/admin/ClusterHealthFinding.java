@@ -1,7 +1,7 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.ClusterView;
-import dev.anvil.client.Node;
+import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.NodeInfo;
 import dev.anvil.client.SweepState;
 import dev.anvil.client.TaskCounts;
 import dev.anvil.client.TrafficStatistics;
@@ -36,9 +36,9 @@ public record ClusterHealthFinding(Level level, String title, String explanation
      * @param recent the traffic of the last minutes
      */
     static List<ClusterHealthFinding> of(
-            ClusterView cluster, TaskCounts tasks, SweepState sweep, List<TrafficStatistics> recent) {
+            ClusterInfo cluster, TaskCounts tasks, SweepState sweep, List<TrafficStatistics> recent) {
         List<ClusterHealthFinding> findings = new ArrayList<>();
-        for (Node node : cluster.nodes()) {
+        for (NodeInfo node : cluster.nodes()) {
             if (UNREACHABLE_STATES.contains(node.state())) {
                 findings.add(new ClusterHealthFinding(
                         Level.BAD,
@@ -93,7 +93,7 @@ public record ClusterHealthFinding(Level level, String title, String explanation
         return findings;
     }
 
-    private static void addDriveFindings(Node node, List<ClusterHealthFinding> findings) {
+    private static void addDriveFindings(NodeInfo node, List<ClusterHealthFinding> findings) {
         if (node.hasUnreachableDrives()) {
             findings.add(new ClusterHealthFinding(
                     Level.BAD,
@@ -113,8 +113,8 @@ public record ClusterHealthFinding(Level level, String title, String explanation
         }
     }
 
-    private static void addSpaceFinding(ClusterView cluster, List<ClusterHealthFinding> findings) {
-        Space space = Space.of(cluster.nodes());
+    private static void addSpaceFinding(ClusterInfo cluster, List<ClusterHealthFinding> findings) {
+        DriveSpace space = DriveSpace.of(cluster.nodes());
         if (space.fraction() >= ALMOST_FULL) {
             findings.add(new ClusterHealthFinding(
                     space.fraction() >= FULL ? Level.BAD : Level.WARN,

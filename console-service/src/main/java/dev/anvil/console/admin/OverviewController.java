@@ -1,7 +1,7 @@
 package dev.anvil.console.admin;
 
 import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.ClusterView;
+import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.TrafficStatistics;
 import dev.anvil.console.peer.GatewaySettings;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -34,14 +34,14 @@ final class OverviewController {
     @GetMapping("/admin/overview")
     String overview(ConsoleSession session, Model model) {
         AdminServiceClient server = client.administration(session);
-        ClusterView cluster = server.clusterView();
+        ClusterInfo cluster = server.clusterView();
         List<TrafficStatistics> recent = server.traffic(clock.instant().minus(RECENT));
         model.addAttribute("region", cluster.region());
         model.addAttribute("grafana", settings.grafana());
         model.addAttribute("nodes", cluster.nodes());
         model.addAttribute(
                 "findings", ClusterHealthFinding.of(cluster, server.countTasks(), server.sweepState(), recent));
-        model.addAttribute("space", Space.of(cluster.nodes()));
+        model.addAttribute("space", DriveSpace.of(cluster.nodes()));
         model.addAttribute(
                 "drives",
                 cluster.nodes().stream().mapToLong(node -> node.drives().size()).sum());

@@ -4,7 +4,7 @@ import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.BucketDetail;
 import dev.anvil.client.QuotaUpdate;
 import dev.anvil.client.SizeLimit;
-import dev.anvil.client.Tenant;
+import dev.anvil.client.TenantInfo;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -57,7 +57,7 @@ final class QuotaController {
             @RequestParam(defaultValue = "") String objects,
             ConsoleSession session,
             HttpServletResponse response) {
-        Tenant _ = client.administration(session)
+        TenantInfo _ = client.administration(session)
                 .updateTenant(tenant, null, null, new QuotaUpdate(limit(size), limit(objects)));
         Notice.success(response, "Changed the quota");
         return "redirect:/admin/tenants/{tenant}";

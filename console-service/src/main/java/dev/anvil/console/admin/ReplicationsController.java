@@ -1,6 +1,6 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.Replication;
+import dev.anvil.client.ReplicationInfo;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -40,7 +40,7 @@ final class ReplicationsController {
             @RequestParam String secretKey,
             ConsoleSession session,
             HttpServletResponse response) {
-        Replication created = client.administration(session)
+        ReplicationInfo created = client.administration(session)
                 .putReplication(
                         bucket.strip(), address(to.strip()), region.strip(), accessKey.strip(), secretKey, false);
         Notice.success(response, "Bucket " + created.bucket() + " is replicated to " + created.target());

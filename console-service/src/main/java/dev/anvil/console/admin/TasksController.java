@@ -1,7 +1,7 @@
 package dev.anvil.console.admin;
 
 import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.Task;
+import dev.anvil.client.TaskInfo;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -36,7 +36,7 @@ final class TasksController {
             ConsoleSession session,
             Model model) {
         if (!(state.isEmpty() || STATES.contains(state))
-                || !(type.isEmpty() || Task.types().contains(type))) {
+                || !(type.isEmpty() || TaskInfo.types().contains(type))) {
             throw new ProblemException(
                     HttpStatus.BAD_REQUEST, "Unknown filter", "Choose a state and a type from the lists.");
         }
@@ -48,7 +48,7 @@ final class TasksController {
         model.addAttribute("state", state);
         model.addAttribute("type", type);
         model.addAttribute("states", STATES);
-        model.addAttribute("types", Task.types());
+        model.addAttribute("types", TaskInfo.types());
         return "admin/tasks";
     }
 
@@ -64,10 +64,10 @@ final class TasksController {
             HttpServletResponse response) {
         AdminServiceClient server = client.administration(session);
         if (action.equals("cancel")) {
-            Task _ = server.cancelTask(task);
+            TaskInfo _ = server.cancelTask(task);
             Notice.success(response, "Deleted task " + task);
         } else {
-            Task _ = server.retryTask(task);
+            TaskInfo _ = server.retryTask(task);
             Notice.success(response, "Task " + task + " runs again");
         }
         return "redirect:/admin/tasks";
@@ -78,9 +78,9 @@ final class TasksController {
     String retryAll(
             @RequestParam(defaultValue = "") String type, ConsoleSession session, HttpServletResponse response) {
         AdminServiceClient server = client.administration(session);
-        List<Task> failed = server.tasks(Optional.of("dead-letter"), optional(type), MAX_SHOWN);
-        for (Task task : failed) {
-            Task _ = server.retryTask(task.taskId());
+        List<TaskInfo> failed = server.tasks(Optional.of("dead-letter"), optional(type), MAX_SHOWN);
+        for (TaskInfo task : failed) {
+            TaskInfo _ = server.retryTask(task.taskId());
         }
         Notice.success(response, failed.size() == 1 ? "1 task runs again" : failed.size() + " tasks run again");
         return "redirect:/admin/tasks";

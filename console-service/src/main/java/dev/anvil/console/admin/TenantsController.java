@@ -1,10 +1,10 @@
 package dev.anvil.console.admin;
 
 import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.App;
 import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.AppCredentials;
-import dev.anvil.client.Tenant;
+import dev.anvil.client.AppInfo;
+import dev.anvil.client.TenantInfo;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -74,7 +74,7 @@ final class TenantsController {
             @RequestParam(defaultValue = "") String email,
             ConsoleSession session,
             HttpServletResponse response) {
-        Tenant created = client.administration(session).createTenant(name.strip(), "", email.strip(), null);
+        TenantInfo created = client.administration(session).createTenant(name.strip(), "", email.strip(), null);
         Notice.success(response, "Created the tenant " + created.name());
         return "redirect:/admin/tenants/" + created.name();
     }
@@ -150,15 +150,15 @@ final class TenantsController {
                 return secret(server.rotateSecret(tenant, app, SECRET_OVERLAP), response, model);
             }
             case "enable", "disable" -> {
-                App _ = server.updateApp(tenant, app, action.equals("enable"), null, null);
+                AppInfo _ = server.updateApp(tenant, app, action.equals("enable"), null, null);
                 done = action.equals("enable") ? "Enabled " + app : "Disabled " + app;
             }
             case "grant" -> {
-                App _ = server.grant(tenant, app, policy(policy));
+                AppInfo _ = server.grant(tenant, app, policy(policy));
                 done = "Allowed " + policy;
             }
             case "revoke" -> {
-                App _ = server.revoke(tenant, app, policy(policy));
+                AppInfo _ = server.revoke(tenant, app, policy(policy));
                 done = "Revoked " + policy;
             }
             case "delete" -> {

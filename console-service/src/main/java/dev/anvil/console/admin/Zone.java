@@ -1,6 +1,6 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.Node;
+import dev.anvil.client.NodeInfo;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -8,18 +8,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The nodes of a zone. The name is empty if the nodes have no zone. */
-public record Zone(String name, List<Node> nodes) {
+public record Zone(String name, List<NodeInfo> nodes) {
     /** Returns the zones by name, each with the nodes first that need attention. */
-    static List<Zone> of(List<Node> nodes) {
-        Map<String, List<Node>> zones = nodes.stream()
+    static List<Zone> of(List<NodeInfo> nodes) {
+        Map<String, List<NodeInfo>> zones = nodes.stream()
                 .sorted(Comparator.comparing(node -> node.state().equals("up")))
-                .collect(Collectors.groupingBy(Node::zone, TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(NodeInfo::zone, TreeMap::new, Collectors.toList()));
         return zones.entrySet().stream()
                 .map(zone -> new Zone(zone.getKey(), zone.getValue()))
                 .toList();
     }
 
-    public Space space() {
-        return Space.of(nodes);
+    public DriveSpace space() {
+        return DriveSpace.of(nodes);
     }
 }

@@ -1,4 +1,4 @@
-/** The list of buckets. */
+/** The list of buckets, and the settings of a bucket. */
 @NullMarked
 package dev.anvil.console.bucket;
 

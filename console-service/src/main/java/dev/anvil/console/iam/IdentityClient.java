@@ -22,36 +22,36 @@ final class IdentityClient {
     }
 
     /** Returns parameters that name an identity, and one more. */
-    private static Map<String, String> with(IdentityKind kind, String name, String parameter, String value) {
+    private static Map<String, String> with(IamIdentityType kind, String name, String parameter, String value) {
         Map<String, String> parameters = new HashMap<>(kind.nameParameter(name));
         parameters.put(parameter, value);
         return parameters;
     }
 
-    List<Identity> list(IdentityKind kind) {
+    List<IdentityInfo> list(IamIdentityType kind) {
         return iam.list("List" + kind.title() + "s", kind.title() + "s", Map.of()).stream()
-                .map(element -> Identity.of(kind, element))
+                .map(element -> IdentityInfo.of(kind, element))
                 .toList();
     }
 
-    Identity get(IdentityKind kind, String name) {
-        return Identity.of(
+    IdentityInfo get(IamIdentityType kind, String name) {
+        return IdentityInfo.of(
                 kind, iam.call("Get" + kind.title(), kind.nameParameter(name)).child(kind.title()));
     }
 
-    void create(IdentityKind kind, String name, String trustPolicy) {
+    void create(IamIdentityType kind, String name, String trustPolicy) {
         XmlResponseElement _ = iam.call(
                 "Create" + kind.title(),
-                kind == IdentityKind.ROLE
+                kind == IamIdentityType.ROLE
                         ? with(kind, name, "AssumeRolePolicyDocument", trustPolicy)
                         : kind.nameParameter(name));
     }
 
     /** IAM deletes only identities without keys, policies and members, so this deletes those first. */
-    void delete(IdentityKind kind, String name) {
-        if (kind == IdentityKind.USER) {
+    void delete(IamIdentityType kind, String name) {
+        if (kind == IamIdentityType.USER) {
             keys(name).forEach(key -> deleteKey(name, key.id()));
-        } else if (kind == IdentityKind.GROUP) {
+        } else if (kind == IamIdentityType.GROUP) {
             members(name).forEach(user -> removeMember(name, user));
         }
         attachedPolicies(kind, name).forEach(arn -> detach(kind, name, arn));
@@ -61,11 +61,11 @@ final class IdentityClient {
 
     void updateTrustPolicy(String role, String document) {
         XmlResponseElement _ =
-                iam.call("UpdateAssumeRolePolicy", with(IdentityKind.ROLE, role, "PolicyDocument", document));
+                iam.call("UpdateAssumeRolePolicy", with(IamIdentityType.ROLE, role, "PolicyDocument", document));
     }
 
     /** Returns the ARNs of the attached policies. */
-    List<String> attachedPolicies(IdentityKind kind, String name) {
+    List<String> attachedPolicies(IamIdentityType kind, String name) {
         return iam
                 .list("ListAttached" + kind.title() + "Policies", "AttachedPolicies", kind.nameParameter(name))
                 .stream()
@@ -73,67 +73,67 @@ final class IdentityClient {
                 .toList();
     }
 
-    void attach(IdentityKind kind, String name, String arn) {
+    void attach(IamIdentityType kind, String name, String arn) {
         XmlResponseElement _ = iam.call("Attach" + kind.title() + POLICY, with(kind, name, POLICY_ARN, arn));
     }
 
-    void detach(IdentityKind kind, String name, String arn) {
+    void detach(IamIdentityType kind, String name, String arn) {
         XmlResponseElement _ = iam.call("Detach" + kind.title() + POLICY, with(kind, name, POLICY_ARN, arn));
     }
 
-    List<String> inlinePolicies(IdentityKind kind, String name) {
+    List<String> inlinePolicies(IamIdentityType kind, String name) {
         return iam.list("List" + kind.title() + "Policies", "PolicyNames", kind.nameParameter(name)).stream()
                 .map(XmlResponseElement::text)
                 .toList();
     }
 
-    String policy(IdentityKind kind, String name, String policy) {
+    String policy(IamIdentityType kind, String name, String policy) {
         return iam.call("Get" + kind.title() + POLICY, with(kind, name, POLICY_NAME, policy))
                 .document("PolicyDocument");
     }
 
-    void putPolicy(IdentityKind kind, String name, String policy, String document) {
+    void putPolicy(IamIdentityType kind, String name, String policy, String document) {
         Map<String, String> parameters = with(kind, name, POLICY_NAME, policy);
         parameters.put("PolicyDocument", document);
         XmlResponseElement _ = iam.call("Put" + kind.title() + POLICY, parameters);
     }
 
-    void deletePolicy(IdentityKind kind, String name, String policy) {
+    void deletePolicy(IamIdentityType kind, String name, String policy) {
         XmlResponseElement _ = iam.call("Delete" + kind.title() + POLICY, with(kind, name, POLICY_NAME, policy));
     }
 
     /** Sets the permissions boundary, or removes it if the ARN is empty. */
-    void setPermissionsBoundary(IdentityKind kind, String name, String arn) {
+    void setPermissionsBoundary(IamIdentityType kind, String name, String arn) {
         XmlResponseElement _ = arn.isEmpty()
                 ? iam.call("Delete" + kind.title() + "PermissionsBoundary", kind.nameParameter(name))
                 : iam.call("Put" + kind.title() + "PermissionsBoundary", with(kind, name, "PermissionsBoundary", arn));
     }
 
     List<String> groupsOf(String user) {
-        return names(IdentityKind.GROUP, "ListGroupsForUser", "Groups", IdentityKind.USER.nameParameter(user));
+        return names(IamIdentityType.GROUP, "ListGroupsForUser", "Groups", IamIdentityType.USER.nameParameter(user));
     }
 
     List<String> members(String group) {
-        return names(IdentityKind.USER, "GetGroup", "Users", IdentityKind.GROUP.nameParameter(group));
+        return names(IamIdentityType.USER, "GetGroup", "Users", IamIdentityType.GROUP.nameParameter(group));
     }
 
-    private List<String> names(IdentityKind kind, String action, String element, Map<String, String> parameters) {
+    private List<String> names(IamIdentityType kind, String action, String element, Map<String, String> parameters) {
         return iam.list(action, element, parameters).stream()
                 .map(item -> item.text(kind.title() + "Name"))
                 .toList();
     }
 
     void addMember(String group, String user) {
-        XmlResponseElement _ = iam.call("AddUserToGroup", with(IdentityKind.GROUP, group, "UserName", user));
+        XmlResponseElement _ = iam.call("AddUserToGroup", with(IamIdentityType.GROUP, group, "UserName", user));
     }
 
     void removeMember(String group, String user) {
-        XmlResponseElement _ = iam.call("RemoveUserFromGroup", with(IdentityKind.GROUP, group, "UserName", user));
+        XmlResponseElement _ = iam.call("RemoveUserFromGroup", with(IamIdentityType.GROUP, group, "UserName", user));
     }
 
-    List<AccessKey> keys(String user) {
-        return iam.list("ListAccessKeys", "AccessKeyMetadata", IdentityKind.USER.nameParameter(user)).stream()
-                .map(key -> new AccessKey(
+    List<AccessKeyInfo> keys(String user) {
+        return iam.list("ListAccessKeys", "AccessKeyMetadata", IamIdentityType.USER.nameParameter(user)).stream()
+                .map(key -> new AccessKeyInfo(
                         key.text(KEY_ID),
                         key.text("Status").equals("Active"),
                         key.time("CreateDate"),
@@ -149,17 +149,17 @@ final class IdentityClient {
 
     /** Returns the id and the secret of a new key. */
     XmlResponseElement createKey(String user) {
-        return iam.call("CreateAccessKey", IdentityKind.USER.nameParameter(user))
+        return iam.call("CreateAccessKey", IamIdentityType.USER.nameParameter(user))
                 .child("AccessKey");
     }
 
     void enableKey(String user, String key, boolean enabled) {
-        Map<String, String> parameters = with(IdentityKind.USER, user, KEY_ID, key);
+        Map<String, String> parameters = with(IamIdentityType.USER, user, KEY_ID, key);
         parameters.put("Status", enabled ? "Active" : "Inactive");
         XmlResponseElement _ = iam.call("UpdateAccessKey", parameters);
     }
 
     void deleteKey(String user, String key) {
-        XmlResponseElement _ = iam.call("DeleteAccessKey", with(IdentityKind.USER, user, KEY_ID, key));
+        XmlResponseElement _ = iam.call("DeleteAccessKey", with(IamIdentityType.USER, user, KEY_ID, key));
     }
 }

@@ -65,7 +65,7 @@ final class IdentityController {
             @RequestParam(defaultValue = "") String q,
             ConsoleSession session,
             Model model) {
-        IdentityKind kind = IdentityKind.of(kinds);
+        IamIdentityType kind = IamIdentityType.of(kinds);
         model.addAttribute("kind", kind);
         model.addAttribute("q", q);
         model.addAttribute("most", MAX_SHOWN);
@@ -75,7 +75,7 @@ final class IdentityController {
         return "access/identities";
     }
 
-    private static List<Identity> matching(List<Identity> all, String q) {
+    private static List<IdentityInfo> matching(List<IdentityInfo> all, String q) {
         String words = q.strip().toLowerCase(Locale.ROOT);
         return all.stream()
                 .filter(identity -> identity.name().toLowerCase(Locale.ROOT).contains(words))
@@ -87,15 +87,15 @@ final class IdentityController {
     @GetMapping("/access/{kinds}/{name}/summary")
     String summary(@PathVariable String kinds, @PathVariable String name, ConsoleSession session, Model model) {
         IdentityClient identities = identities(session);
-        if (IdentityKind.of(kinds) == IdentityKind.GROUP) {
+        if (IamIdentityType.of(kinds) == IamIdentityType.GROUP) {
             model.addAttribute("members", identities.members(name));
             return "access/identities :: group";
         }
-        List<AccessKey> keys = identities.keys(name);
+        List<AccessKeyInfo> keys = identities.keys(name);
         model.addAttribute("groups", identities.groupsOf(name));
         model.addAttribute("keys", keys);
         keys.stream()
-                .map(AccessKey::lastUsed)
+                .map(AccessKeyInfo::lastUsed)
                 .filter(Objects::nonNull)
                 .max(Comparator.naturalOrder())
                 .ifPresent(last -> model.addAttribute("lastUsed", last));
@@ -108,19 +108,19 @@ final class IdentityController {
             @RequestParam String name,
             ConsoleSession session,
             HttpServletResponse response) {
-        IdentityKind kind = IdentityKind.of(kinds);
+        IamIdentityType kind = IamIdentityType.of(kinds);
         IamClient client = iam.as(session);
         new IdentityClient(client)
-                .create(kind, name, kind == IdentityKind.ROLE ? TRUST_ACCOUNT.formatted(client.accountId()) : "");
+                .create(kind, name, kind == IamIdentityType.ROLE ? TRUST_ACCOUNT.formatted(client.accountId()) : "");
         Notice.success(response, "Created the " + kind.word() + " " + name);
         return "redirect:/access/" + kinds + "/" + name;
     }
 
     @GetMapping("/access/{kinds}/{name}")
     String show(@PathVariable String kinds, @PathVariable String name, ConsoleSession session, Model model) {
-        IdentityKind kind = IdentityKind.of(kinds);
+        IamIdentityType kind = IamIdentityType.of(kinds);
         IdentityClient identities = identities(session);
-        Identity identity = identities.get(kind, name);
+        IdentityInfo identity = identities.get(kind, name);
         model.addAttribute("identity", identity);
         model.addAttribute("may", rights.of(session, identity.arn()));
         model.addAttribute("attached", identities.attachedPolicies(kind, name));
@@ -132,19 +132,19 @@ final class IdentityController {
                         .stream()
                         .limit(MAX_SHOWN)
                         .toList());
-        if (kind != IdentityKind.ROLE) {
-            boolean user = kind == IdentityKind.USER;
+        if (kind != IamIdentityType.ROLE) {
+            boolean user = kind == IamIdentityType.USER;
             model.addAttribute("related", user ? identities.groupsOf(name) : identities.members(name));
             model.addAttribute(
                     "others",
-                    EmptyIfAccessDenied.get(() -> identities.list(user ? IdentityKind.GROUP : IdentityKind.USER))
+                    EmptyIfAccessDenied.get(() -> identities.list(user ? IamIdentityType.GROUP : IamIdentityType.USER))
                             .orElse(List.of())
                             .stream()
-                            .map(Identity::name)
+                            .map(IdentityInfo::name)
                             .limit(MAX_SHOWN)
                             .toList());
         }
-        if (kind == IdentityKind.USER) {
+        if (kind == IamIdentityType.USER) {
             model.addAttribute("keys", identities.keys(name));
         }
         suggestions.addTo(model, session);
@@ -160,10 +160,10 @@ final class IdentityController {
             @RequestParam(defaultValue = "") String value,
             ConsoleSession session,
             HttpServletResponse response) {
-        IdentityKind kind = IdentityKind.of(kinds);
+        IamIdentityType kind = IamIdentityType.of(kinds);
         IdentityClient identities = identities(session);
-        String group = kind == IdentityKind.GROUP ? name : value;
-        String member = kind == IdentityKind.GROUP ? value : name;
+        String group = kind == IamIdentityType.GROUP ? name : value;
+        String member = kind == IamIdentityType.GROUP ? value : name;
         switch (action) {
             case "attach" -> identities.attach(kind, name, value);
             case "detach" -> identities.detach(kind, name, value);

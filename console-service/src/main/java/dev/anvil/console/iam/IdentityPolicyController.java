@@ -39,7 +39,7 @@ final class IdentityPolicyController {
             @RequestParam(defaultValue = "") String policy,
             ConsoleSession session,
             Model model) {
-        IdentityKind kind = IdentityKind.of(kinds);
+        IamIdentityType kind = IamIdentityType.of(kinds);
         IdentityClient identities = identities(session);
         Set<String> may = rights.of(session, identities.get(kind, name).arn());
         boolean exists = !policy.isEmpty();
@@ -72,7 +72,7 @@ final class IdentityPolicyController {
             @RequestParam String document,
             ConsoleSession session,
             HttpServletResponse response) {
-        identities(session).putPolicy(IdentityKind.of(kinds), name, policy, document);
+        identities(session).putPolicy(IamIdentityType.of(kinds), name, policy, document);
         Notice.success(response, "Saved the policy");
         return "redirect:/access/{kinds}/{name}";
     }
@@ -84,14 +84,14 @@ final class IdentityPolicyController {
             @RequestParam String policy,
             ConsoleSession session,
             HttpServletResponse response) {
-        identities(session).deletePolicy(IdentityKind.of(kinds), name, policy);
+        identities(session).deletePolicy(IamIdentityType.of(kinds), name, policy);
         Notice.success(response, "Deleted the policy");
         return "redirect:/access/{kinds}/{name}";
     }
 
     @GetMapping("/access/roles/{name}/trust")
     String editTrust(@PathVariable String name, ConsoleSession session, Model model) {
-        Identity role = identities(session).get(IdentityKind.ROLE, name);
+        IdentityInfo role = identities(session).get(IamIdentityType.ROLE, name);
         Set<String> may = rights.of(session, role.arn());
         String back = "/access/roles/" + name;
         model.addAttribute("may", may);

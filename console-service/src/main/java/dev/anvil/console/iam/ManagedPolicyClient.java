@@ -19,17 +19,17 @@ final class ManagedPolicyClient {
         this.iam = iam;
     }
 
-    List<ManagedPolicy> list() {
+    List<ManagedPolicyInfo> list() {
         return iam.list("ListPolicies", "Policies", Map.of()).stream()
-                .map(ManagedPolicy::of)
+                .map(ManagedPolicyInfo::of)
                 .toList();
     }
 
-    ManagedPolicy get(String arn) {
-        return ManagedPolicy.of(iam.call("GetPolicy", Map.of(ARN, arn)).child("Policy"));
+    ManagedPolicyInfo get(String arn) {
+        return ManagedPolicyInfo.of(iam.call("GetPolicy", Map.of(ARN, arn)).child("Policy"));
     }
 
-    String document(ManagedPolicy policy) {
+    String document(ManagedPolicyInfo policy) {
         return iam.call("GetPolicyVersion", Map.of(ARN, policy.arn(), VERSION, policy.version()))
                 .child("PolicyVersion")
                 .document("Document");
@@ -39,7 +39,7 @@ final class ManagedPolicyClient {
     Map<String, String> attachedIdentities(String arn) {
         XmlResponseElement entities = iam.call("ListEntitiesForPolicy", Map.of(ARN, arn, "MaxItems", "200"));
         Map<String, String> links = new LinkedHashMap<>();
-        for (IdentityKind kind : IdentityKind.values()) {
+        for (IamIdentityType kind : IamIdentityType.values()) {
             for (XmlResponseElement entity : entities.members("Policy" + kind.title() + "s")) {
                 String name = entity.text(kind.title() + "Name");
                 links.put(kind.title() + " " + name, "/access/" + kind.path() + "/" + name);

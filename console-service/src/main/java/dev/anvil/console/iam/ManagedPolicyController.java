@@ -43,7 +43,7 @@ final class ManagedPolicyController {
                 .ifPresent(all -> model.addAttribute(
                         "policies",
                         all.stream()
-                                .sorted(Comparator.comparing(ManagedPolicy::predefined))
+                                .sorted(Comparator.comparing(ManagedPolicyInfo::predefined))
                                 .limit(MAX_SHOWN)
                                 .toList()));
         return "access/policies";
@@ -72,7 +72,7 @@ final class ManagedPolicyController {
     @GetMapping(path = "/access/policy", params = "arn")
     String edit(@RequestParam String arn, ConsoleSession session, Model model) {
         ManagedPolicyClient policies = policies(session);
-        ManagedPolicy policy = policies.get(arn);
+        ManagedPolicyInfo policy = policies.get(arn);
         Set<String> may = rights.of(session, arn);
         boolean own = !policy.predefined();
         model.addAttribute("may", may);

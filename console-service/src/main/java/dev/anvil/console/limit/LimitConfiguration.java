@@ -16,7 +16,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(ConnectionSettings.class)
+@EnableConfigurationProperties(TrustedProxySettings.class)
 class LimitConfiguration {
     /** A connection with a request: Tomcat's buffers, a small form with its text, and the thread. */
     private static final int CONNECTION_BYTES = 160 << 10;
@@ -63,7 +63,7 @@ class LimitConfiguration {
     }
 
     @Bean
-    static FilterRegistrationBean<ForwardedRequestFilter> forwardedRequests(ConnectionSettings settings) {
+    static FilterRegistrationBean<ForwardedRequestFilter> forwardedRequests(TrustedProxySettings settings) {
         FilterRegistrationBean<ForwardedRequestFilter> filter =
                 new FilterRegistrationBean<>(new ForwardedRequestFilter(settings.proxies()));
         filter.setOrder(Ordered.HIGHEST_PRECEDENCE + 1);

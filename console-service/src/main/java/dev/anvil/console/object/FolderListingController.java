@@ -30,7 +30,7 @@ final class FolderListingController {
             @PathVariable String bucket,
             @RequestParam(defaultValue = "") String prefix,
             @RequestParam(defaultValue = "") String filter,
-            @RequestParam(defaultValue = "NAME") Order order,
+            @RequestParam(defaultValue = "NAME") SortOrder order,
             @RequestParam(defaultValue = "false") boolean deleted,
             ConsoleSession session,
             Model model) {
@@ -56,7 +56,7 @@ final class FolderListingController {
             @PathVariable String name,
             @RequestParam(defaultValue = "") String prefix,
             @RequestParam(defaultValue = "") String filter,
-            @RequestParam(defaultValue = "NAME") Order order,
+            @RequestParam(defaultValue = "NAME") SortOrder order,
             @RequestParam(defaultValue = "false") boolean deleted,
             @RequestParam(defaultValue = "") String after,
             ConsoleSession session,
@@ -68,6 +68,6 @@ final class FolderListingController {
     private void list(FolderQuery query, String after, ConsoleSession session, Model model) {
         model.addAttribute("folder", query.folder());
         model.addAttribute("query", query);
-        model.addAttribute("listing", Listing.of(query, after, s3.as(session)));
+        model.addAttribute("listing", FolderListing.of(query, after, s3.as(session)));
     }
 }

@@ -10,13 +10,13 @@ import org.springframework.web.util.UriComponentsBuilder;
  * @param filter the beginning of the names
  * @param deleted whether the page shows deleted files instead of the present ones
  */
-public record FolderQuery(Folder folder, String filter, Order order, boolean deleted) {
+public record FolderQuery(Folder folder, String filter, SortOrder order, boolean deleted) {
     /** Returns the same query for another folder. */
     public FolderQuery in(String prefix) {
         return new FolderQuery(new Folder(folder.bucket(), prefix), "", order, deleted);
     }
 
-    public FolderQuery by(Order newOrder) {
+    public FolderQuery by(SortOrder newOrder) {
         return new FolderQuery(folder, filter, newOrder, deleted);
     }
 
@@ -56,7 +56,7 @@ public record FolderQuery(Folder folder, String filter, Order order, boolean del
         Map<String, String> parameters = new LinkedHashMap<>();
         parameters.put("prefix", folder.prefix());
         parameters.put("filter", filter);
-        parameters.put("order", order == Order.NAME ? "" : order.name());
+        parameters.put("order", order == SortOrder.NAME ? "" : order.name());
         parameters.put("deleted", deleted ? "true" : "");
         parameters.put("after", after);
         parameters.values().removeIf(String::isEmpty);

@@ -61,8 +61,8 @@ final class ObjectPageController {
         S3Client client = s3.as(session);
         Folder folder = Folder.of(bucket, key);
         BucketUsageAndPermissions bucketAccess = api.buckets(session).describe(bucket, folder.prefix());
-        List<Version> versions =
-                permitted(() -> Version.list(client, bucket, key)).orElse(List.of());
+        List<VersionEntry> versions =
+                permitted(() -> VersionEntry.list(client, bucket, key)).orElse(List.of());
         model.addAttribute("folder", folder);
         model.addAttribute("key", key);
         model.addAttribute("name", Folder.nameOf(key));

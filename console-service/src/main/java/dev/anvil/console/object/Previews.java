@@ -2,9 +2,9 @@ package dev.anvil.console.object;
 
 import dev.anvil.console.limit.ConsoleMemory;
 import dev.anvil.console.preview.FileKind;
-import dev.anvil.console.preview.Frame;
 import dev.anvil.console.preview.FrameRenderer;
 import dev.anvil.console.preview.Preview;
+import dev.anvil.console.preview.PreviewFrame;
 import dev.anvil.console.preview.TextDiff;
 import dev.anvil.console.preview.parquet.ParquetPreview;
 import jakarta.servlet.http.HttpServletRequest;
@@ -87,7 +87,7 @@ final class Previews {
 
     /** Returns the changed lines, or nothing if there are too many. */
     @Nullable
-    Frame compare(String before, String after, HttpServletRequest request) {
+    PreviewFrame compare(String before, String after, HttpServletRequest request) {
         Optional<List<TextDiff.Line>> changes = TextDiff.of(before, after);
         return changes.isEmpty() ? null : frames.of(changes.get(), request);
     }

@@ -50,11 +50,11 @@ final class VersionController {
             Model model)
             throws IOException {
         S3Client client = s3.as(session);
-        List<Version> versions = Version.list(client, bucket, key).stream()
+        List<VersionEntry> versions = VersionEntry.list(client, bucket, key).stream()
                 .filter(version -> !version.marker())
                 .toList();
-        Version later = find(versions.stream(), to);
-        Version earlier = from.isEmpty()
+        VersionEntry later = find(versions.stream(), to);
+        VersionEntry earlier = from.isEmpty()
                 ? find(versions.stream().skip(versions.indexOf(later) + 1L), "")
                 : find(versions.stream(), from);
         if (!previews.reserveComparison(earlier.size(), later.size(), request)) {
@@ -86,7 +86,7 @@ final class VersionController {
     }
 
     /** @param id empty for the first one */
-    private static Version find(Stream<Version> versions, String id) {
+    private static VersionEntry find(Stream<VersionEntry> versions, String id) {
         return versions.filter(version -> id.isEmpty() || version.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
@@ -96,7 +96,7 @@ final class VersionController {
     }
 
     /** Returns the beginning of a version, or empty if it is not text. */
-    private static Optional<String> text(S3Client client, String bucket, String key, Version version)
+    private static Optional<String> text(S3Client client, String bucket, String key, VersionEntry version)
             throws IOException {
         return version.size() == 0
                 ? Optional.of("")
@@ -135,8 +135,8 @@ final class VersionController {
                 client.deleteObject(request -> request.bucket(bucket).key(key).versionId(version))
                         .deleteMarker());
         Notice.success(response, marker ? "Restored " + Folder.nameOf(key) : "Deleted the version");
-        return Version.list(client, bucket, key).isEmpty()
-                ? "redirect:" + new FolderQuery(Folder.of(bucket, key), "", Order.NAME, false).page()
+        return VersionEntry.list(client, bucket, key).isEmpty()
+                ? "redirect:" + new FolderQuery(Folder.of(bucket, key), "", SortOrder.NAME, false).page()
                 : ObjectPageController.page(bucket, key);
     }
 }

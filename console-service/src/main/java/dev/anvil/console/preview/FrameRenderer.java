@@ -36,7 +36,7 @@ public final class FrameRenderer {
     }
 
     /** Returns nothing if the document would be too long. */
-    public @Nullable Frame of(Preview preview, HttpServletRequest request) {
+    public @Nullable PreviewFrame of(Preview preview, HttpServletRequest request) {
         Map<String, Object> variables = Map.of("preview", preview);
         if (!preview.html().isEmpty()) {
             int height = proseHeight(preview.text(), PROSE_CHARACTERS);
@@ -53,12 +53,12 @@ public final class FrameRenderer {
     }
 
     /** Returns nothing if the document would be too long. */
-    public @Nullable Frame of(List<TextDiff.Line> changes, HttpServletRequest request) {
+    public @Nullable PreviewFrame of(List<TextDiff.Line> changes, HttpServletRequest request) {
         int height = changes.size() * DIFF_LINE + SCROLL_BAR;
         return render(Map.of("changes", changes), height, height, request);
     }
 
-    private @Nullable Frame render(
+    private @Nullable PreviewFrame render(
             Map<String, Object> content, int height, int phoneHeight, HttpServletRequest request) {
         Map<String, Object> variables = new HashMap<>(content);
         for (String attribute : List.of("assets", "theme")) {
@@ -66,7 +66,7 @@ public final class FrameRenderer {
         }
         BoundedText html = new BoundedText(MAX_CHARACTERS);
         templates.process("frame", new Context(Locale.ENGLISH, variables), html);
-        return html.isTruncated() ? null : new Frame(html.toString(), height, phoneHeight);
+        return html.isTruncated() ? null : new PreviewFrame(html.toString(), height, phoneHeight);
     }
 
     private static int lines(String text) {

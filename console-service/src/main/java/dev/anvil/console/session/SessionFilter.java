@@ -43,7 +43,7 @@ final class SessionFilter extends OncePerRequestFilter {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        if (!SameOrigin.allows(request)) {
+        if (!SameOriginCheck.allows(request)) {
             refuse(response, HttpServletResponse.SC_FORBIDDEN, "The request does not come from a page of the console.");
             return;
         }

@@ -2,8 +2,8 @@ package dev.anvil.console.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.client.ClusterView;
-import dev.anvil.client.Node;
+import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.NodeInfo;
 import dev.anvil.client.RegisteredService;
 import dev.anvil.client.SweepState;
 import dev.anvil.client.TaskCounts;
@@ -25,11 +25,11 @@ class ClusterHealthFindingTest {
                 "host:1",
                 "",
                 Instant.EPOCH,
-                List.of(new Node.Drive("drive-1", driveState, 100, used)));
+                List.of(new NodeInfo.Drive("drive-1", driveState, 100, used)));
     }
 
     private static List<ClusterHealthFinding> of(TaskCounts tasks, SweepState sweep, RegisteredService... services) {
-        return ClusterHealthFinding.of(new ClusterView("", "r", List.of(services), List.of()), tasks, sweep, List.of());
+        return ClusterHealthFinding.of(new ClusterInfo("", "r", List.of(services), List.of()), tasks, sweep, List.of());
     }
 
     @Test

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.acl;
 
-import dev.anvil.catalogue.ObjectAttributes;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

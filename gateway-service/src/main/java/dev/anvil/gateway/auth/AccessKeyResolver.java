@@ -2,14 +2,12 @@ package dev.anvil.gateway.auth;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.IamUser;
 import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.catalogue.Role;
 import dev.anvil.gateway.catalogue.Tenant;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.model.AppId;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.policy.AppPolicyTranslator;
@@ -17,6 +15,10 @@ import dev.anvil.policy.EffectivePermissions;
 import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.policy.Policy;
 import dev.anvil.policy.RequestPrincipal;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.signature.AccessKey;
+import dev.anvil.signature.AccessKeyLookup;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Looks up access keys, permanent and temporary ones, with the permissions of their owner. Policies are parsed once for
  * each cached credential, role and session.
  */
-public final class AccessKeyResolver {
+public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
     private static final String TEMPORARY_PREFIX = "ASIA";
 
     private final CredentialDirectory credentials;
@@ -80,14 +82,14 @@ public final class AccessKeyResolver {
         this.policyTranslator = policyTranslator;
     }
 
-    /** @param token the session token of the request, if there is one */
-    public AccessKey find(String accessKeyId, @Nullable String token) {
+    @Override
+    public AccessKey<Caller.App> find(String accessKeyId, @Nullable String token) {
         if (token != null && accessKeyId.startsWith(TEMPORARY_PREFIX)) {
             StsSession session = tokens.verify(token);
             if (!session.accessKeyId().equals(accessKeyId)) {
                 throw new S3ErrorException(S3ErrorCode.INVALID_TOKEN);
             }
-            return new AccessKey(List.of(session.secret()), ownerOf(session));
+            return new AccessKey<>(List.of(session.secret()), ownerOf(session));
         }
         Credential credential = credentials
                 .find(accessKeyId)
@@ -97,7 +99,7 @@ public final class AccessKeyResolver {
         if (token != null) {
             throw new S3ErrorException(S3ErrorCode.INVALID_TOKEN);
         }
-        return new AccessKey(credential.secrets(), ownerOf(credential));
+        return new AccessKey<>(credential.secrets(), ownerOf(credential));
     }
 
     /** Returns the user that owns a permanent access key. */

@@ -1,24 +1,24 @@
 package dev.anvil.gateway.auth;
 
+import dev.anvil.policy.DecisionReason;
 import dev.anvil.policy.PolicyResult;
-import dev.anvil.policy.Reason;
 
 /** A decision with its reason. */
-public record AuthorizationResult(AuthorizationDecision decision, Reason reason) {
+public record AuthorizationResult(AuthorizationDecision decision, DecisionReason reason) {
     static final AuthorizationResult NO_PERMISSION = denied(PolicyResult.NO_MATCH.reason());
     static final AuthorizationResult NOT_ALLOWED_BY_BUCKET =
-            denied(Reason.of("the policy and the access control lists of the bucket do not allow it"));
+            denied(DecisionReason.of("the policy and the access control lists of the bucket do not allow it"));
     static final AuthorizationResult OBJECT_OF_OTHER_ACCOUNT =
-            denied(Reason.of("the object belongs to another account, which does not allow it"));
-    static final AuthorizationResult ALLOWED_BY_ACL = allowed(Reason.of("an access control list"));
+            denied(DecisionReason.of("the object belongs to another account, which does not allow it"));
+    static final AuthorizationResult ALLOWED_BY_ACL = allowed(DecisionReason.of("an access control list"));
     static final AuthorizationResult DEPENDS = new AuthorizationResult(
-            AuthorizationDecision.DEPENDS_ON_OBJECT, Reason.of("the decision depends on the object"));
+            AuthorizationDecision.DEPENDS_ON_OBJECT, DecisionReason.of("the decision depends on the object"));
 
-    static AuthorizationResult allowed(Reason reason) {
+    static AuthorizationResult allowed(DecisionReason reason) {
         return new AuthorizationResult(AuthorizationDecision.ALLOWED, reason);
     }
 
-    static AuthorizationResult denied(Reason reason) {
+    static AuthorizationResult denied(DecisionReason reason) {
         return new AuthorizationResult(AuthorizationDecision.DENIED, reason);
     }
 

@@ -1,18 +1,18 @@
 package dev.anvil.gateway.auth;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclPermission;
 import dev.anvil.gateway.catalogue.ParsedBucketSettingsCache;
 import dev.anvil.policy.AppPolicyTranslator;
 import dev.anvil.policy.CachedConditionKeys;
 import dev.anvil.policy.ConditionContext;
+import dev.anvil.policy.DecisionReason;
 import dev.anvil.policy.EffectivePermissions;
 import dev.anvil.policy.Policy;
 import dev.anvil.policy.PolicyDecision;
 import dev.anvil.policy.PolicyRequest;
 import dev.anvil.policy.PolicyResult;
-import dev.anvil.policy.Reason;
 import dev.anvil.policy.RequestPrincipal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -268,7 +268,7 @@ public final class Authorizer {
 
     /** The bucket's owner does not own objects that other tenants have written, unless the bucket's settings say so. */
     private static AuthorizationResult evaluateForBucketOwner(
-            AuthorizationRequest request, BucketAccessControl accessControl, Bucket bucket, Reason reason) {
+            AuthorizationRequest request, BucketAccessControl accessControl, Bucket bucket, DecisionReason reason) {
         AclPermission permission = request.requirement().acl().permission();
         if (!request.requirement().acl().usesObjectAcl() || accessControl.ignoresAcls() || permission == null) {
             return AuthorizationResult.allowed(reason);

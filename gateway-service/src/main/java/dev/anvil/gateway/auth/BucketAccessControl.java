@@ -1,10 +1,8 @@
 package dev.anvil.gateway.auth;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.Tag;
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
+import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclJsonCodec;
 import dev.anvil.gateway.acl.Grantee;
@@ -15,6 +13,8 @@ import dev.anvil.policy.Policy;
 import dev.anvil.policy.PolicyDecision;
 import dev.anvil.policy.PolicyRequest;
 import dev.anvil.policy.PolicyResult;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.auth;
 
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.policy.ConditionContext;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.auth;
 
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.model.AppId;
 import dev.anvil.policy.EffectivePermissions;
@@ -10,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The caller of a request. */
 public sealed interface Caller {
+    static Caller orAnonymous(@Nullable App signer) {
+        return signer == null ? new Anonymous() : signer;
+    }
+
     /** Returns the caller for the audit log. */
     String description();
 

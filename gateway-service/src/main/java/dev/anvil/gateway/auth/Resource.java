@@ -1,6 +1,6 @@
 package dev.anvil.gateway.auth;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 

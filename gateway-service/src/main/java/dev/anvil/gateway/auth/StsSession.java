@@ -1,6 +1,6 @@
 package dev.anvil.gateway.auth;
 
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.model.AdminRole;
 import java.time.Instant;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.body;
 
+import dev.anvil.signature.ChunkSignatureVerifier;
 import java.security.MessageDigest;
 
 /** Computes the hash of each signed chunk and verifies its signature at its end. */

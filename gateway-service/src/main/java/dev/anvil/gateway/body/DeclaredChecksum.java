@@ -1,9 +1,9 @@
 package dev.anvil.gateway.body;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.Checksum;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.RequestHeaders;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

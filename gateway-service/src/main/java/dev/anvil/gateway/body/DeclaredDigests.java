@@ -1,8 +1,9 @@
 package dev.anvil.gateway.body;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.RequestHeaders;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.RequestHeaders;
+import dev.anvil.signature.PayloadVerification;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.OptionalLong;

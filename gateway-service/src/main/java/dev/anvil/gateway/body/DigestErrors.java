@@ -1,6 +1,6 @@
 package dev.anvil.gateway.body;
 
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.s3.error.S3ErrorException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;

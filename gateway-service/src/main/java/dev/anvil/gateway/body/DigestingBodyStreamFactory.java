@@ -1,6 +1,7 @@
 package dev.anvil.gateway.body;
 
 import dev.anvil.model.Checksum;
+import dev.anvil.signature.PayloadVerification;
 import java.io.InputStream;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,7 +1,8 @@
 package dev.anvil.gateway.body;
 
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.Checksum;
+import dev.anvil.s3.http.RequestHeaders;
+import dev.anvil.signature.PayloadVerification;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,10 +1,11 @@
 package dev.anvil.gateway.body;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.Checksum;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.RequestHeaders;
+import dev.anvil.signature.PayloadVerification;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,6 +1,7 @@
 package dev.anvil.gateway.body;
 
 import dev.anvil.model.Checksum;
+import dev.anvil.signature.PayloadVerification;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

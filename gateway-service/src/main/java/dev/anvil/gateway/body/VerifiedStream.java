@@ -1,8 +1,9 @@
 package dev.anvil.gateway.body;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.model.Checksum;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.signature.PayloadVerification;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.cache;
 
 import com.github.benmanes.caffeine.cache.Ticker;
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.CatalogueChangeListener;
 import dev.anvil.gateway.s3.BucketLookup;
@@ -16,7 +16,7 @@ final class CachedBuckets implements BucketLookup, CatalogueChangeListener, Mete
     private final RefreshingCache<BucketName, Bucket> cache;
 
     CachedBuckets(CacheSettings settings, MemoryAccount memory, Ticker ticker, BucketCatalogue catalogue) {
-        this.cache = new RefreshingCache<>(settings, memory, CachedBytes::of, ticker, catalogue::find);
+        this.cache = new RefreshingCache<>(settings, memory, CacheWeights::of, ticker, catalogue::find);
     }
 
     @Override

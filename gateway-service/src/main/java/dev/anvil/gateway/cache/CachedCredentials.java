@@ -21,7 +21,7 @@ final class CachedCredentials implements CredentialDirectory, CatalogueChangeLis
     CachedCredentials(
             CacheSettings settings, MemoryAccount memory, Ticker ticker, CredentialSource source, InstantSource clock) {
         this.clock = clock;
-        this.cache = new RefreshingCache<>(settings, memory, CachedBytes::of, ticker, source::find);
+        this.cache = new RefreshingCache<>(settings, memory, CacheWeights::of, ticker, source::find);
     }
 
     @Override

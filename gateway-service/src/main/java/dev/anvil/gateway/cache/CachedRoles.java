@@ -17,7 +17,7 @@ final class CachedRoles implements RoleDirectory, CatalogueChangeListener, Meter
     private final RefreshingCache<String, Role> cache;
 
     CachedRoles(CacheSettings settings, MemoryAccount memory, Ticker ticker, RoleSource source) {
-        this.cache = new RefreshingCache<>(settings, memory, CachedBytes::of, ticker, source::find);
+        this.cache = new RefreshingCache<>(settings, memory, CacheWeights::of, ticker, source::find);
     }
 
     @Override

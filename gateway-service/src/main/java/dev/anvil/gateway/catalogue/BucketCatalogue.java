@@ -1,8 +1,8 @@
 package dev.anvil.gateway.catalogue;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.NewBucket;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
+import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.catalogue;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import java.util.List;
 
 /** Buckets of a tenant ordered by name. */

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.catalogue;
 
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.TenantId;

@@ -2,7 +2,7 @@ package dev.anvil.gateway.catalogue;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import java.util.function.Function;
 
 /**

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.catalogue;
 
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
 import java.time.Duration;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.CodingKernelSettingParser;
 import dev.anvil.blob.DamageListener;
-import dev.anvil.blob.peer.GrpcShardClient;
+import dev.anvil.blob.peer.GrpcDrivesClient;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.erasure.ErasureCoderFactory;
 import dev.anvil.gateway.cluster.MembershipDriveAddresses;
@@ -45,13 +45,13 @@ class ContentConfiguration {
     }
 
     @Bean(destroyMethod = "close")
-    GrpcShardClient drives(
+    GrpcDrivesClient drives(
             ServiceChannelFactory channels,
             MembershipLink membership,
             PlacementViewSource placement,
             BufferPool buffers,
             Supplier<Optional<CatalogueStamp>> catalogueStamp) {
-        return new GrpcShardClient(
+        return new GrpcDrivesClient(
                 channels,
                 new MembershipDriveAddresses(membership::current, placement),
                 BlobIoSettings.DEFAULT,
@@ -76,7 +76,7 @@ class ContentConfiguration {
     }
 
     @Bean
-    BlobIoFactory blobIo(GrpcShardClient drives, ErasureCoderFactory coding, BufferPool buffers, InstantSource clock) {
+    BlobIoFactory blobIo(GrpcDrivesClient drives, ErasureCoderFactory coding, BufferPool buffers, InstantSource clock) {
         return new BlobIoFactory(drives, coding, BlobIoSettings.DEFAULT, buffers, clock);
     }
 

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.content;
 
-import dev.anvil.catalogue.BlobPins;
-import dev.anvil.catalogue.BlobPins.PinResult;
 import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.blob.BlobPins;
+import dev.anvil.catalogue.blob.BlobPins.PinResult;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.ObjectBlobOffsets;
 import dev.anvil.runtime.failure.ServiceFailure;

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.content;
 
-import dev.anvil.catalogue.StoredChecksum;
 import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.gateway.body.BodyDigests;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
 import dev.anvil.model.BlobLayout;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.encryption;
 
-import dev.anvil.catalogue.KmsKeyReference;
+import dev.anvil.catalogue.attribute.KmsKeyReference;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.ArrayList;
 import java.util.Arrays;

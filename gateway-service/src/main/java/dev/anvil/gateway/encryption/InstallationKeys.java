@@ -1,7 +1,7 @@
 package dev.anvil.gateway.encryption;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.encryption;
 
-import dev.anvil.catalogue.EncryptionContext;
-import dev.anvil.catalogue.KmsKeyReference;
+import dev.anvil.catalogue.attribute.EncryptionContext;
+import dev.anvil.catalogue.attribute.KmsKeyReference;
 
 /**
  * Wraps and unwraps data keys with named keys, which never leave the provider: a key management service, or this

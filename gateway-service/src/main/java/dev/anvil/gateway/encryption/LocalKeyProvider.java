@@ -1,7 +1,7 @@
 package dev.anvil.gateway.encryption;
 
-import dev.anvil.catalogue.EncryptionContext;
-import dev.anvil.catalogue.KmsKeyReference;
+import dev.anvil.catalogue.attribute.EncryptionContext;
+import dev.anvil.catalogue.attribute.KmsKeyReference;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.encryption;
 
-import dev.anvil.catalogue.Encryption;
+import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.model.ETag;
 
 /** The data key of a new version, and the information that the catalogue stores about it. */

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.encryption;
 
-import dev.anvil.catalogue.Encryption;
-import dev.anvil.catalogue.EncryptionContext;
-import dev.anvil.catalogue.KmsKeyReference;
+import dev.anvil.catalogue.attribute.Encryption;
+import dev.anvil.catalogue.attribute.EncryptionContext;
+import dev.anvil.catalogue.attribute.KmsKeyReference;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;

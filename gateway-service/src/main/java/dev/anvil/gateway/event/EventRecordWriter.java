@@ -1,6 +1,6 @@
 package dev.anvil.gateway.event;
 
-import dev.anvil.catalogue.ObjectEvent;
+import dev.anvil.catalogue.queue.ObjectEvent;
 import dev.anvil.model.RegionName;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

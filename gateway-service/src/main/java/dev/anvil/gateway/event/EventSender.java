@@ -1,9 +1,9 @@
 package dev.anvil.gateway.event;
 
-import dev.anvil.catalogue.ObjectEvent;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.queue.ObjectEvent;
 import dev.anvil.gateway.event.EventSettings.Webhook;
 import dev.anvil.runtime.background.LeasedWork;
+import dev.anvil.s3.error.S3ErrorException;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

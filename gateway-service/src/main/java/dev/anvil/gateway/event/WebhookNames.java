@@ -1,7 +1,7 @@
 package dev.anvil.gateway.event;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 
 /** The webhooks that notification configurations can refer to. */

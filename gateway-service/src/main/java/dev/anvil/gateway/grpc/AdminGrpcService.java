@@ -7,10 +7,10 @@ import dev.anvil.admin.v1.ImportIdentityRequest;
 import dev.anvil.admin.v1.ImportIdentityResponse;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
 import dev.anvil.admin.v1.TestPolicyResponse;
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.ReplicationTarget;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.peer.BucketProtoConverter;
 import dev.anvil.catalogue.peer.ReplicationProtoConverter;
+import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
 import dev.anvil.metadata.v1.App;
 import dev.anvil.metadata.v1.AppWithSecret;
@@ -46,7 +46,7 @@ final class AdminGrpcService implements BindableService {
     private final PolicyExplainer policyExplainer;
     private final IdentityProviderAdministration identityProviders;
     private final IdentityImporter identityImporter;
-    private final BiFunction<dev.anvil.catalogue.Bucket, ReplicationTarget, ReplicationTarget> targetPreparer;
+    private final BiFunction<dev.anvil.catalogue.bucket.Bucket, ReplicationTarget, ReplicationTarget> targetPreparer;
     private final DamagedBlobFinder damagedBlobFinder;
     private final OrphanedShardFinder orphanedShardFinder;
     private final NodeStateChanger nodes;
@@ -58,7 +58,7 @@ final class AdminGrpcService implements BindableService {
             PolicyExplainer policyExplainer,
             IdentityProviderAdministration identityProviders,
             IdentityImporter identityImporter,
-            BiFunction<dev.anvil.catalogue.Bucket, ReplicationTarget, ReplicationTarget> targetPreparer) {
+            BiFunction<dev.anvil.catalogue.bucket.Bucket, ReplicationTarget, ReplicationTarget> targetPreparer) {
         this.damagedBlobFinder = new DamagedBlobFinder(storageNodes);
         this.orphanedShardFinder = new OrphanedShardFinder(storageNodes);
         this.policyExplainer = policyExplainer;

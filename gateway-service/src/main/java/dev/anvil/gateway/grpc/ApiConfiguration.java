@@ -1,7 +1,9 @@
 package dev.anvil.gateway.grpc;
 
 import dev.anvil.catalogue.ObjectCatalogue;
-import dev.anvil.catalogue.UploadCatalogue;
+import dev.anvil.catalogue.multipart.UploadCatalogue;
+import dev.anvil.gateway.admission.GrpcCallSizeLimits;
+import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.CredentialDirectory;
 import dev.anvil.gateway.body.BlockPool;
@@ -12,8 +14,6 @@ import dev.anvil.gateway.content.ContentWriter;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
 import dev.anvil.gateway.iam.PolicySimulator;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
-import dev.anvil.gateway.pace.GrpcCallSizeLimits;
-import dev.anvil.gateway.pace.RequestAdmission;
 import dev.anvil.gateway.quota.QuotaGuard;
 import dev.anvil.gateway.replication.TargetBucketPreparer;
 import dev.anvil.gateway.s3.StaleBucketRetry;
@@ -111,7 +111,7 @@ class ApiConfiguration {
             IdentityCatalogue identities,
             ProviderDiagnostics diagnostics,
             TargetBucketPreparer targetBuckets) {
-        AccountActions actions = new AccountActions(identities);
+        TenantIamClient actions = new TenantIamClient(identities);
         return new AdminGrpcService(
                 backends,
                 storageNodes,

@@ -2,7 +2,7 @@ package dev.anvil.gateway.grpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.RequiredPermission;

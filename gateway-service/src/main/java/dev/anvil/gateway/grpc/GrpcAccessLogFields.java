@@ -4,7 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
-import dev.anvil.gateway.xml.UrlEncoding;
+import dev.anvil.s3.xml.UrlEncoding;
 import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 

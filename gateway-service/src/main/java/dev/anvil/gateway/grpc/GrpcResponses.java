@@ -1,9 +1,9 @@
 package dev.anvil.gateway.grpc;
 
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
+import dev.anvil.s3.error.S3ErrorException;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Callable;

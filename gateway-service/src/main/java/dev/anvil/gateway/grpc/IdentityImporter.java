@@ -22,10 +22,10 @@ final class IdentityImporter {
             "CreateUser",
             "ImportAccessKey");
 
-    private final AccountActions actions;
+    private final TenantIamClient actions;
     private final IdentityCatalogue catalogue;
 
-    IdentityImporter(AccountActions actions, IdentityCatalogue catalogue) {
+    IdentityImporter(TenantIamClient actions, IdentityCatalogue catalogue) {
         this.actions = actions;
         this.catalogue = catalogue;
     }

@@ -6,10 +6,10 @@ import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
 import dev.anvil.admin.v1.DeleteIdentityProviderResponse;
 import dev.anvil.admin.v1.ListIdentityProvidersRequest;
 import dev.anvil.admin.v1.ListIdentityProvidersResponse;
-import dev.anvil.catalogue.xml.XmlReader;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
 import dev.anvil.gateway.identityprovider.ProviderReport;
 import dev.anvil.metadata.v1.Tenant;
+import dev.anvil.s3.xml.XmlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -17,10 +17,10 @@ import java.util.Map;
 
 /** Manages OpenID Connect providers with the actions of IAM, and reports their problems. */
 final class IdentityProviderAdministration {
-    private final AccountActions actions;
+    private final TenantIamClient actions;
     private final ProviderDiagnostics diagnostics;
 
-    IdentityProviderAdministration(AccountActions actions, ProviderDiagnostics diagnostics) {
+    IdentityProviderAdministration(TenantIamClient actions, ProviderDiagnostics diagnostics) {
         this.actions = actions;
         this.diagnostics = diagnostics;
     }

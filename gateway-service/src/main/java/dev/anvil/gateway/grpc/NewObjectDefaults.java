@@ -1,10 +1,10 @@
 package dev.anvil.gateway.grpc;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.Encryption;
-import dev.anvil.catalogue.Retention;
-import dev.anvil.catalogue.Upload;
-import dev.anvil.catalogue.VersionProtection;
+import dev.anvil.catalogue.attribute.Encryption;
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.attribute.VersionProtection;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
 import dev.anvil.gateway.s3.encryption.BucketEncryption;

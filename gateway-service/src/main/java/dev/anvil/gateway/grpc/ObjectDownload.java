@@ -2,8 +2,8 @@ package dev.anvil.gateway.grpc;
 
 import dev.anvil.api.v1.GetObjectRequest;
 import dev.anvil.api.v1.ObjectInfo;
-import dev.anvil.catalogue.Encryption;
 import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.content.ContentReader;
 import dev.anvil.gateway.encryption.DataKey;

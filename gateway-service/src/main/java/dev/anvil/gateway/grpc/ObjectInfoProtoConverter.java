@@ -2,13 +2,13 @@ package dev.anvil.gateway.grpc;
 
 import dev.anvil.api.v1.ListObjectsResponse;
 import dev.anvil.api.v1.ObjectInfo;
-import dev.anvil.catalogue.CommonPrefix;
-import dev.anvil.catalogue.ListEntry;
-import dev.anvil.catalogue.ObjectAttributes;
-import dev.anvil.catalogue.ObjectHeader;
-import dev.anvil.catalogue.ObjectPage;
-import dev.anvil.catalogue.ObjectSummary;
 import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.ObjectHeader;
+import dev.anvil.catalogue.listing.CommonPrefix;
+import dev.anvil.catalogue.listing.ListEntry;
+import dev.anvil.catalogue.listing.ObjectPage;
+import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.gateway.s3.header.PageTokenCodec;
 
 /** Converts objects to messages of the public API. */

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.grpc;
 
 import dev.anvil.admin.v1.TestPolicyResponse;
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.AuthorizationDecision;

@@ -2,7 +2,7 @@ package dev.anvil.gateway.grpc;
 
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.ObjectServiceGrpc;
-import dev.anvil.gateway.pace.GrpcCallSizeLimits;
+import dev.anvil.gateway.admission.GrpcCallSizeLimits;
 import io.grpc.MethodDescriptor;
 import java.util.List;
 import java.util.stream.Stream;

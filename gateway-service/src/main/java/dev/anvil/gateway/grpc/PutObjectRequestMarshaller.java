@@ -6,7 +6,7 @@ import com.google.protobuf.WireFormat;
 import dev.anvil.api.v1.ObjectMetadata;
 import dev.anvil.api.v1.ObjectServiceGrpc;
 import dev.anvil.api.v1.PutObjectRequest;
-import dev.anvil.gateway.pace.GrpcMessageSizeLimiter;
+import dev.anvil.gateway.admission.GrpcMessageSizeLimiter;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.ServerServiceDefinition;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.grpc;
 
-import dev.anvil.gateway.pace.SlowTransferDetector;
+import dev.anvil.gateway.admission.SlowTransferDetector;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;

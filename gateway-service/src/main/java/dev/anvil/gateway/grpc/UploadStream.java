@@ -3,7 +3,7 @@ package dev.anvil.gateway.grpc;
 import dev.anvil.api.v1.ObjectMetadata;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.api.v1.PutObjectResponse;
-import dev.anvil.gateway.pace.RequestAdmission;
+import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.runtime.request.RequestIdContext;
 import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;

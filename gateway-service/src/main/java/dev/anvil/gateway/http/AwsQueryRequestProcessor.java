@@ -1,14 +1,14 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.auth.signature.Authenticator;
 import dev.anvil.gateway.body.HttpRequestBody;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.wire.Parameters;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.xml.XmlWriter;
+import dev.anvil.signature.Authenticator;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.HashMap;

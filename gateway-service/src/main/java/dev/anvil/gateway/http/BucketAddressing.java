@@ -1,7 +1,7 @@
 package dev.anvil.gateway.http;
 
 import dev.anvil.gateway.s3.TenantBucketName;
-import dev.anvil.gateway.wire.PercentDecoder;
+import dev.anvil.s3.http.PercentDecoder;
 import java.util.Locale;
 
 /**

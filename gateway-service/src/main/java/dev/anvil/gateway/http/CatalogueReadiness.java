@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 
 /** A gateway whose catalogue is full stays ready: load balancers must still send reads and deletions to it. */
-record CatalogueReadiness(ObjectProvider<CatalogueAvailability> catalogues) implements ReadinessCheck {
+record CatalogueReadiness(ObjectProvider<CatalogueAvailability> catalogues) implements ReadinessCondition {
     @Override
     public Optional<String> problem() {
         return catalogues.stream()

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.pace.MinRate;
+import dev.anvil.gateway.admission.MinRate;
 import java.time.Duration;
 
 /**

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 
 /** Objects can only be stored if there are drives for them. Full drives still serve reads and deletions. */
-record DriveReadiness(ObjectProvider<PlacementViewSource> views) implements ReadinessCheck {
+record DriveReadiness(ObjectProvider<PlacementViewSource> views) implements ReadinessCondition {
     @Override
     public Optional<String> problem() {
         return views.stream().anyMatch(view -> view.current().defaultScheme().isEmpty())

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.error.FailureTranslation;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.gateway.s3.FailureTranslation;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.io.EOFException;
 import java.io.UncheckedIOException;
 import java.net.SocketTimeoutException;

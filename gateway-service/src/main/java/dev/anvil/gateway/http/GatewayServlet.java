@@ -1,13 +1,13 @@
 package dev.anvil.gateway.http;
 
+import dev.anvil.gateway.admission.RequestAdmission;
+import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.body.HttpRequestBody;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.pace.RequestAdmission;
-import dev.anvil.gateway.pace.SlowTransferDetector;
 import dev.anvil.gateway.s3.ErrorResponseXml;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.runtime.request.RequestIdContext;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

@@ -17,9 +17,9 @@ final class HealthPage {
             Set.of("/ready", "/minio/health/ready", "/minio/health/cluster", "/minio/health/cluster/read");
 
     private final BucketAddressing addressing;
-    private final List<ReadinessCheck> checks;
+    private final List<ReadinessCondition> checks;
 
-    HealthPage(BucketAddressing addressing, List<ReadinessCheck> checks) {
+    HealthPage(BucketAddressing addressing, List<ReadinessCondition> checks) {
         this.addressing = addressing;
         this.checks = List.copyOf(checks);
     }
@@ -39,8 +39,8 @@ final class HealthPage {
     }
 
     private S3Response readiness() {
-        List<String> reasons = texts(ReadinessCheck::problem);
-        List<String> warnings = texts(ReadinessCheck::warning);
+        List<String> reasons = texts(ReadinessCondition::problem);
+        List<String> warnings = texts(ReadinessCondition::warning);
         return response(
                 reasons.isEmpty() ? 200 : 503,
                 "application/json",
@@ -48,7 +48,7 @@ final class HealthPage {
                         + (warnings.isEmpty() ? "" : ",\"warnings\":" + array(warnings)) + "}\n");
     }
 
-    private List<String> texts(Function<ReadinessCheck, Optional<String>> text) {
+    private List<String> texts(Function<ReadinessCondition, Optional<String>> text) {
         return checks.stream().map(text).flatMap(Optional::stream).toList();
     }
 

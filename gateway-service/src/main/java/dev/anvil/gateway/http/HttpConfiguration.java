@@ -1,15 +1,14 @@
 package dev.anvil.gateway.http;
 
+import dev.anvil.gateway.admission.AppRateLimiter;
+import dev.anvil.gateway.admission.MinRate;
+import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.auth.AccessKeyResolver;
-import dev.anvil.gateway.auth.signature.Authenticator;
-import dev.anvil.gateway.auth.signature.SigV2Setting;
+import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.BlockPool;
 import dev.anvil.gateway.catalogue.CatalogueAvailability;
 import dev.anvil.gateway.cluster.PlacementViewSource;
 import dev.anvil.gateway.minio.MinioAdminApi;
-import dev.anvil.gateway.pace.AppRateLimiter;
-import dev.anvil.gateway.pace.MinRate;
-import dev.anvil.gateway.pace.RequestAdmission;
 import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.region.ForwardLimit;
 import dev.anvil.gateway.region.ForwardSignature;
@@ -23,6 +22,8 @@ import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.trace.ConditionalOnTracing;
 import dev.anvil.runtime.trace.RequestTracer;
+import dev.anvil.signature.Authenticator;
+import dev.anvil.signature.SigV2Setting;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
@@ -92,9 +93,9 @@ class HttpConfiguration {
     }
 
     @Bean
-    Authenticator authenticator(
+    Authenticator<Caller.App> authenticator(
             AccessKeyResolver keys, HttpSettings settings, SigV2Setting sigV2, InstantSource clock) {
-        return new Authenticator(keys, settings.regionName(), sigV2, clock);
+        return new Authenticator<>(keys, settings.regionName(), sigV2, clock);
     }
 
     @Bean
@@ -131,22 +132,22 @@ class HttpConfiguration {
     }
 
     @Bean
-    ReadinessCheck requestAdmissionReadiness(RequestAdmission admission) {
+    ReadinessCondition requestAdmissionReadiness(RequestAdmission admission) {
         return admission::problem;
     }
 
     @Bean
-    ReadinessCheck driveReadiness(ObjectProvider<PlacementViewSource> views) {
+    ReadinessCondition driveReadiness(ObjectProvider<PlacementViewSource> views) {
         return new DriveReadiness(views);
     }
 
     @Bean
-    ReadinessCheck catalogueReadiness(ObjectProvider<CatalogueAvailability> catalogues) {
+    ReadinessCondition catalogueReadiness(ObjectProvider<CatalogueAvailability> catalogues) {
         return new CatalogueReadiness(catalogues);
     }
 
     @Bean
-    ReadinessCheck membershipReadiness(ObjectProvider<MembershipLink> links) {
+    ReadinessCondition membershipReadiness(ObjectProvider<MembershipLink> links) {
         return () -> links.stream()
                 .filter(link -> link.current() == ClusterView.EMPTY)
                 .findFirst()
@@ -155,7 +156,7 @@ class HttpConfiguration {
     }
 
     @Bean
-    ReadinessCheck applicationReadiness(ApplicationAvailability availability) {
+    ReadinessCondition applicationReadiness(ApplicationAvailability availability) {
         return () -> availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC
                 ? Optional.empty()
                 : Optional.of("this gateway is starting or stopping");
@@ -166,10 +167,10 @@ class HttpConfiguration {
      * {@code GET /ready}.
      */
     @Bean
-    HealthIndicator gatewayHealthIndicator(ObjectProvider<ReadinessCheck> checks) {
+    HealthIndicator gatewayHealthIndicator(ObjectProvider<ReadinessCondition> checks) {
         return () -> {
             List<String> reasons = checks.orderedStream()
-                    .map(ReadinessCheck::problem)
+                    .map(ReadinessCondition::problem)
                     .flatMap(Optional::stream)
                     .toList();
             return reasons.isEmpty()
@@ -186,7 +187,7 @@ class HttpConfiguration {
 
     @Bean
     ServletRegistrationBean<GatewayServlet> s3Servlet(
-            Authenticator authenticator,
+            Authenticator<Caller.App> authenticator,
             ForwardSignature forwardSignature,
             Dispatcher dispatcher,
             RequestAdmission admission,
@@ -198,7 +199,7 @@ class HttpConfiguration {
             MeterRegistry meters,
             ClientAddressResolver clients,
             ApplicationAvailability availability,
-            ObjectProvider<ReadinessCheck> checks,
+            ObjectProvider<ReadinessCondition> checks,
             List<AwsQueryApi> queryApis,
             ObjectProvider<MinioAdminApi> minioAdminApi,
             AccessLogs bucketLogs) {

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.http;
 
+import dev.anvil.gateway.admission.RequestAdmission;
+import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.HttpRequestBody;
-import dev.anvil.gateway.pace.RequestAdmission;
-import dev.anvil.gateway.pace.SlowTransferDetector;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.S3Response.Header;

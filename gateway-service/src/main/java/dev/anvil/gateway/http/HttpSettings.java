@@ -1,6 +1,6 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.pace.MinRate;
+import dev.anvil.gateway.admission.MinRate;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.http.TrustedProxies;
 import dev.anvil.runtime.setting.HostPort;

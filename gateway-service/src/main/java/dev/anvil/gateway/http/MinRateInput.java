@@ -1,8 +1,8 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.pace.SlowTransferDetector;
+import dev.anvil.gateway.admission.SlowTransferDetector;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.auth.signature.Authenticator;
 import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.minio.MinioAdminApi;
 import dev.anvil.gateway.minio.MinioAdminException;
 import dev.anvil.gateway.minio.MinioAdminRequest;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.signature.Authenticator;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;

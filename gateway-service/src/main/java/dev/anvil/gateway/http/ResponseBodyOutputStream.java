@@ -1,6 +1,6 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.pace.SlowTransferDetector;
+import dev.anvil.gateway.admission.SlowTransferDetector;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.pace.SlowTransferDetector;
+import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.xml.XmlWriter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

@@ -1,18 +1,11 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.admission.AppRateLimiter;
+import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.auth.signature.AuthenticatedRequest;
-import dev.anvil.gateway.auth.signature.Authenticator;
-import dev.anvil.gateway.auth.signature.CredentialScopeCheck;
-import dev.anvil.gateway.auth.signature.SignedRequest;
 import dev.anvil.gateway.body.BlockPool;
 import dev.anvil.gateway.body.HttpRequestBody;
-import dev.anvil.gateway.body.PayloadVerification;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.pace.AppRateLimiter;
-import dev.anvil.gateway.pace.RequestAdmission;
 import dev.anvil.gateway.region.ForwardSignature;
 import dev.anvil.gateway.region.ForwardedOrigin;
 import dev.anvil.gateway.s3.BucketLookup;
@@ -22,10 +15,17 @@ import dev.anvil.gateway.s3.RequestTarget;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.wire.Method;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.Method;
+import dev.anvil.s3.http.RequestHeaders;
+import dev.anvil.signature.AuthenticatedRequest;
+import dev.anvil.signature.Authenticator;
+import dev.anvil.signature.CredentialScopeCheck;
+import dev.anvil.signature.PayloadVerification;
+import dev.anvil.signature.SignedRequest;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -34,7 +34,7 @@ import java.util.Optional;
 final class S3RequestProcessor {
     private final RegionName region;
     private final ForwardSignature forwardSignature;
-    private final Authenticator authenticator;
+    private final Authenticator<Caller.App> authenticator;
     private final Dispatcher dispatcher;
     private final RequestAdmission admission;
     private final AppRateLimiter rateLimiter;
@@ -47,7 +47,7 @@ final class S3RequestProcessor {
     S3RequestProcessor(
             RegionName region,
             ForwardSignature forwardSignature,
-            Authenticator authenticator,
+            Authenticator<Caller.App> authenticator,
             Dispatcher dispatcher,
             RequestAdmission admission,
             AppRateLimiter rateLimiter,
@@ -94,23 +94,24 @@ final class S3RequestProcessor {
         BucketAddressing.BucketAndKey bucketAndKey =
                 addressing.parse(incoming.origin().host(), incoming.rawPath());
         state.setResponseHeaders(cors.of(incoming, bucketAndKey.bucket()));
-        AuthenticatedRequest authenticated;
+        AuthenticatedRequest<Caller.App> authenticated;
         try {
             authenticated = authenticate(incoming, addressing);
         } catch (S3ErrorException e) {
             incoming = incoming.withRegion(bucketRegion(e, incoming, bucketAndKey.bucket()));
             authenticated = authenticate(incoming, addressing);
         }
-        if (authenticated.caller() instanceof Caller.App app && !rateLimiter.admits(app.id())) {
+        Caller caller = Caller.orAnonymous(authenticated.signer());
+        if (caller instanceof Caller.App app && !rateLimiter.admits(app.id())) {
             throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
         }
         // After the signature is verified, because unsigned requests can use only a part of the places.
-        state.awaitAdmission(admission, authenticated.caller());
+        state.awaitAdmission(admission, caller);
         RequestHeaders headers = authenticated.headers();
         RepeatedHeaderCheck.require(headers);
         HttpRequestBody body = new HttpRequestBody(source, headers, authenticated.payloadVerification(), blocks);
         state.setBody(body);
-        state.setCaller(authenticated.caller());
+        state.setCaller(caller);
         RequestTarget target = RequestTarget.of(bucketAndKey.bucket(), bucketAndKey.key());
         S3Operation operation = operation(incoming, headers, target);
         state.setOperation(operation.apiName());
@@ -127,7 +128,7 @@ final class S3RequestProcessor {
                 incoming.origin(),
                 headers,
                 incoming.parameters(),
-                authenticated.caller(),
+                caller,
                 body);
         return dispatcher.dispatch(context, target, state::setRequest);
     }
@@ -149,10 +150,9 @@ final class S3RequestProcessor {
     }
 
     /** Browsers send the preflight request with the presigned URL, whose signature is for another method. */
-    private AuthenticatedRequest authenticate(IncomingRequest incoming, BucketAddressing addressing) {
+    private AuthenticatedRequest<Caller.App> authenticate(IncomingRequest incoming, BucketAddressing addressing) {
         return incoming.method().equals(Method.OPTIONS.name())
-                ? new AuthenticatedRequest(
-                        new Caller.Anonymous(), new PayloadVerification.Unsigned(), incoming.headers(), false)
+                ? new AuthenticatedRequest<>(null, new PayloadVerification.Unsigned(), incoming.headers(), false)
                 : authenticator.authenticate(
                         new SignedRequest(
                                 incoming.method(),

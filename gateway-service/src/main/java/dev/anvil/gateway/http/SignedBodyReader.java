@@ -1,16 +1,16 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.auth.AccessKey;
+import dev.anvil.gateway.admission.AppRateLimiter;
+import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.auth.signature.Authenticator;
-import dev.anvil.gateway.auth.signature.SignedRequest;
 import dev.anvil.gateway.body.BlockPool;
 import dev.anvil.gateway.body.HttpRequestBody;
-import dev.anvil.gateway.body.PayloadVerification;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.pace.AppRateLimiter;
-import dev.anvil.gateway.pace.RequestAdmission;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.signature.AccessKey;
+import dev.anvil.signature.Authenticator;
+import dev.anvil.signature.PayloadVerification;
+import dev.anvil.signature.SignedRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +21,16 @@ final class SignedBodyReader {
     /** The largest values are policies and identity tokens. */
     static final int MAX_BYTES = 64 * 1024;
 
-    private final Authenticator authenticator;
+    private final Authenticator<Caller.App> authenticator;
     private final RequestAdmission admission;
     private final AppRateLimiter rateLimiter;
     private final BlockPool blocks;
 
     SignedBodyReader(
-            Authenticator authenticator, RequestAdmission admission, AppRateLimiter rateLimiter, BlockPool blocks) {
+            Authenticator<Caller.App> authenticator,
+            RequestAdmission admission,
+            AppRateLimiter rateLimiter,
+            BlockPool blocks) {
         this.authenticator = authenticator;
         this.admission = admission;
         this.rateLimiter = rateLimiter;
@@ -36,7 +39,7 @@ final class SignedBodyReader {
 
     /** @param key the access key that made the signature, or null if the request is not signed */
     @SuppressWarnings("ArrayRecordComponent") // bodies are not compared
-    record SignedBody(byte[] content, @Nullable AccessKey key) {
+    record SignedBody(byte[] content, @Nullable AccessKey<Caller.App> key) {
         Caller caller() {
             return key == null ? new Caller.Anonymous() : key.owner();
         }
@@ -53,7 +56,7 @@ final class SignedBodyReader {
         if (!incoming.isSigned()) {
             return new SignedBody(content, null);
         }
-        AccessKey key = authenticator.authenticateQuery(
+        AccessKey<Caller.App> key = authenticator.authenticateQuery(
                 new SignedRequest(incoming.method(), "", incoming.rawPath(), incoming.parameters(), incoming.headers()),
                 content);
         state.setCaller(key.owner());

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.ErrorResponseXml;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

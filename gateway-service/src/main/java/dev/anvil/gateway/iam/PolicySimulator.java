@@ -1,6 +1,6 @@
 package dev.anvil.gateway.iam;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.AuthorizationRequest;
 import dev.anvil.gateway.auth.AuthorizationResult;

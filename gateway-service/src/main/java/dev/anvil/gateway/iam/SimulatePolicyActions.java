@@ -1,8 +1,8 @@
 package dev.anvil.gateway.iam;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.catalogue.IdentityCatalogue;
@@ -13,7 +13,6 @@ import dev.anvil.gateway.iam.PolicySimulator.SimulationRequest;
 import dev.anvil.gateway.iam.PolicySimulator.SimulationResult;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
-import dev.anvil.gateway.xml.XmlWriter;
 import dev.anvil.model.AppId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
@@ -21,6 +20,7 @@ import dev.anvil.policy.EffectivePermissions;
 import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.policy.Policy;
 import dev.anvil.policy.RequestPrincipal;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.anvil.gateway.iam;
 import dev.anvil.gateway.auth.AuthorizationDecision;
 import dev.anvil.gateway.catalogue.IdentityCatalogue.Kind;
 import dev.anvil.gateway.iam.PolicySimulator.SimulationResult;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.policy.DecisionReason;
 import dev.anvil.policy.PolicyKind;
-import dev.anvil.policy.Reason;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ record SimulationResults(
                 .element("EvalResourceName", result.request().resource())
                 .element("EvalDecision", decisionName(result))
                 .open("MatchedStatements");
-        Reason reason = result.authorization().reason();
+        DecisionReason reason = result.authorization().reason();
         if (reason.isStatement()) {
             xml.open("member")
                     .element("SourcePolicyId", reason.policy())
@@ -63,7 +63,7 @@ record SimulationResults(
         return result.authorization().isExplicitDenial() ? "explicitDeny" : "implicitDeny";
     }
 
-    private String policyType(Reason reason) {
+    private String policyType(DecisionReason reason) {
         if (reason.kind() == PolicyKind.BUCKET) {
             return "resource";
         }

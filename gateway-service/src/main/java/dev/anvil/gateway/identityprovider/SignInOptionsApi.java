@@ -2,7 +2,7 @@ package dev.anvil.gateway.identityprovider;
 
 import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.query.AwsQueryRequest;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;

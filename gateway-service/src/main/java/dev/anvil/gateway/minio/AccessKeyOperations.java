@@ -2,7 +2,7 @@ package dev.anvil.gateway.minio;
 
 import static dev.anvil.gateway.minio.AdminCall.text;
 
-import dev.anvil.catalogue.xml.XmlElement;
+import dev.anvil.s3.xml.XmlElement;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;

@@ -1,12 +1,12 @@
 package dev.anvil.gateway.minio;
 
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
+import dev.anvil.s3.xml.XmlWriter;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.util.ArrayList;

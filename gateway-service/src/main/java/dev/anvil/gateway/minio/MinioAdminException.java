@@ -1,8 +1,8 @@
 package dev.anvil.gateway.minio;
 
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.s3.error.S3ErrorException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An error that is reported to a client of MinIO's administration API, with the codes that its clients know. */

@@ -1,8 +1,9 @@
 package dev.anvil.gateway.minio;
 
-import dev.anvil.gateway.auth.AccessKey;
+import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.s3.RequestOrigin;
-import dev.anvil.gateway.wire.Parameters;
+import dev.anvil.s3.http.Parameters;
+import dev.anvil.signature.AccessKey;
 import java.time.Instant;
 
 /**
@@ -19,4 +20,4 @@ public record MinioAdminRequest(
         String operation,
         Parameters parameters,
         byte[] body,
-        AccessKey key) {}
+        AccessKey<Caller.App> key) {}

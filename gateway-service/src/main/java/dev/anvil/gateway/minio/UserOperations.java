@@ -2,7 +2,7 @@ package dev.anvil.gateway.minio;
 
 import static dev.anvil.gateway.minio.AdminCall.text;
 
-import dev.anvil.catalogue.xml.XmlElement;
+import dev.anvil.s3.xml.XmlElement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.peer;
 
-import dev.anvil.catalogue.BlobPins;
+import dev.anvil.catalogue.blob.BlobPins;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;

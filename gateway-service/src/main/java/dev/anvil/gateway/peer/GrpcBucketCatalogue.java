@@ -1,9 +1,9 @@
 package dev.anvil.gateway.peer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.NewBucket;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
+import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.peer.BucketProtoConverter;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.gateway.catalogue.BucketCatalogue;

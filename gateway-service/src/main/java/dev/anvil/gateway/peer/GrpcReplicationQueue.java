@@ -1,10 +1,10 @@
 package dev.anvil.gateway.peer;
 
-import dev.anvil.catalogue.UnreplicatedVersion;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.peer.ReplicationProtoConverter;
-import dev.anvil.gateway.replication.ReplicatedBucket;
+import dev.anvil.catalogue.queue.UnreplicatedVersion;
+import dev.anvil.copier.ReplicatedBucket;
 import dev.anvil.gateway.replication.ReplicationQueue;
 import dev.anvil.metadata.v1.ExtendVersionLeasesRequest;
 import dev.anvil.metadata.v1.GetReplicationTargetRequest;

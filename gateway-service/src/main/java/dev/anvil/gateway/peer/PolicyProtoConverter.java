@@ -1,6 +1,6 @@
 package dev.anvil.gateway.peer;
 
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.metadata.v1.IdentityPolicies;
 import dev.anvil.metadata.v1.PrincipalTag;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.query;
 
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.Set;
 import java.util.function.Consumer;
 

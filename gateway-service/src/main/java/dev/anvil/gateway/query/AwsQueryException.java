@@ -1,6 +1,6 @@
 package dev.anvil.gateway.query;
 
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.s3.error.S3ErrorException;
 
 /** An error that is reported to the client of a query API. */
 public final class AwsQueryException extends RuntimeException {

@@ -3,7 +3,7 @@ package dev.anvil.gateway.quota;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.catalogue.Usage;
 import dev.anvil.gateway.catalogue.UsageSource;
 import dev.anvil.model.BucketName;

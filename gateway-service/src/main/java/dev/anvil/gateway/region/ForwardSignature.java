@@ -1,12 +1,12 @@
 package dev.anvil.gateway.region;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.Parameters;
-import dev.anvil.gateway.wire.PercentDecoder;
-import dev.anvil.gateway.wire.RequestHeaders;
-import dev.anvil.gateway.xml.UrlEncoding;
 import dev.anvil.model.RegionName;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.PercentDecoder;
+import dev.anvil.s3.http.RequestHeaders;
+import dev.anvil.s3.xml.UrlEncoding;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.region;
 
 import dev.anvil.gateway.s3.S3RequestContext;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.RegionName;
+import dev.anvil.s3.http.RequestHeaders;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;

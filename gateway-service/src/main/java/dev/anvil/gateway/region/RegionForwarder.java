@@ -1,16 +1,16 @@
 package dev.anvil.gateway.region;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.catalogue.RegionDirectory;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.RequestForwarder;
 import dev.anvil.gateway.s3.RequestOrigin;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.wire.Method;
 import dev.anvil.model.RegionName;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.Method;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;

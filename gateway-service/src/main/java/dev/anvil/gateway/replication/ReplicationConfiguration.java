@@ -1,6 +1,7 @@
 package dev.anvil.gateway.replication;
 
 import dev.anvil.catalogue.ObjectCatalogue;
+import dev.anvil.copier.VersionCopier;
 import dev.anvil.gateway.content.ContentReader;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -29,8 +30,12 @@ class ReplicationConfiguration {
             ReplicationSettings settings,
             InstantSource clock,
             MeterRegistry meters) {
-        return new Replicator(
-                queue, clients, new VersionCopier(objects, reader, keys, clock), settings.concurrency(), meters);
+        VersionCopier copier = new VersionCopier(
+                objects,
+                (version, range) -> reader.open(
+                        version, keys.keyOf(version.attributes().protection().encryption()), range),
+                clock);
+        return new Replicator(queue, clients, copier, settings.concurrency(), meters);
     }
 
     @Bean

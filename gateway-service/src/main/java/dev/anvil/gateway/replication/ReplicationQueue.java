@@ -1,6 +1,7 @@
 package dev.anvil.gateway.replication;
 
-import dev.anvil.catalogue.UnreplicatedVersion;
+import dev.anvil.catalogue.queue.UnreplicatedVersion;
+import dev.anvil.copier.ReplicatedBucket;
 import dev.anvil.model.BucketId;
 import java.time.Duration;
 import java.util.Collection;

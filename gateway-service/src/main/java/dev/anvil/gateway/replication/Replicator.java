@@ -2,7 +2,9 @@ package dev.anvil.gateway.replication;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import dev.anvil.catalogue.UnreplicatedVersion;
+import dev.anvil.catalogue.queue.UnreplicatedVersion;
+import dev.anvil.copier.ReplicatedBucket;
+import dev.anvil.copier.VersionCopier;
 import dev.anvil.model.BucketId;
 import dev.anvil.runtime.background.LeasedWork;
 import dev.anvil.runtime.failure.ServiceFailure;

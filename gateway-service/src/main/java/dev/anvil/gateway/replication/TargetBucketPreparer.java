@@ -1,7 +1,7 @@
 package dev.anvil.gateway.replication;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.ReplicationTarget;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.anvil.gateway.replication;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.anvil.catalogue.ReplicationTarget;
+import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.time.Duration;
 import javax.net.ssl.SSLContext;

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.catalogue.Bucket;
 import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.acl.AclJsonCodec;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.AuthorizationDecision;
@@ -13,11 +13,11 @@ import dev.anvil.gateway.auth.ObjectLookupState;
 import dev.anvil.gateway.auth.RequiredAclPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.policy.CachedConditionKeys;
-import dev.anvil.runtime.request.TimeSlice;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.TimeSlice;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 

@@ -1,11 +1,11 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.RequiredAclPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
-import dev.anvil.gateway.wire.ReplicaHeaders;
-import dev.anvil.gateway.wire.RequestHeaders;
+import dev.anvil.s3.http.ReplicaHeaders;
+import dev.anvil.s3.http.RequestHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

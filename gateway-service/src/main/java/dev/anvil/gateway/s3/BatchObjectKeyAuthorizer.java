@@ -7,7 +7,7 @@ import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.policy.CachedConditionKeys;
-import dev.anvil.runtime.request.TimeSlice;
+import dev.anvil.s3.http.TimeSlice;
 
 /** Authorizes the keys in the body of a request. The condition keys are evaluated once for all of them. */
 public final class BatchObjectKeyAuthorizer {

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.model.BucketName;
 import java.util.Optional;
 

@@ -1,11 +1,10 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.gateway.error.FailureTranslation;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.model.BucketName;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

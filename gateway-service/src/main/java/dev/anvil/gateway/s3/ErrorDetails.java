@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

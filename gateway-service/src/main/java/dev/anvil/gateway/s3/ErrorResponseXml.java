@@ -1,7 +1,7 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlWriter;
 
 /** The XML document of an error response. */
 public record ErrorResponseXml(S3ErrorException error, String resource, String requestId, String hostId) {

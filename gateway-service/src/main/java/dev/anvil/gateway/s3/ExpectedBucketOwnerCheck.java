@@ -1,10 +1,10 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 
 /** Verifies {@code x-amz-expected-bucket-owner}. */
 public final class ExpectedBucketOwnerCheck {

@@ -9,8 +9,8 @@ import java.util.Optional;
 public final class HandlerTable {
     private final Map<S3Operation, S3OperationHandler> handlers = new EnumMap<>(S3Operation.class);
 
-    public HandlerTable(List<HandlerSource> sources) {
-        for (HandlerSource source : sources) {
+    public HandlerTable(List<S3OperationProvider> sources) {
+        for (S3OperationProvider source : sources) {
             for (S3OperationHandler handler : source.handlers()) {
                 if (handlers.put(handler.operation(), handler) != null) {
                     throw new IllegalStateException(handler.operation() + " has two handlers, one of them in "

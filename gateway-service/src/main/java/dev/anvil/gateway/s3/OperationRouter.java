@@ -1,11 +1,11 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.Method;
-import dev.anvil.gateway.wire.Parameters;
-import dev.anvil.gateway.wire.ReplicaHeaders;
-import dev.anvil.gateway.wire.RequestHeaders;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.Method;
+import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.ReplicaHeaders;
+import dev.anvil.s3.http.RequestHeaders;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;

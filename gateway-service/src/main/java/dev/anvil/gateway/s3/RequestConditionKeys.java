@@ -1,11 +1,11 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.CallerConditionKeys;
 import dev.anvil.gateway.auth.ConnectionConditionKeys;
-import dev.anvil.gateway.wire.Parameters;
 import dev.anvil.policy.ConditionContext;
+import dev.anvil.s3.http.Parameters;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 
 /** The bucket and key that the host and path of a request name. */
 public sealed interface RequestTarget {

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.gateway.wire.Method;
-import dev.anvil.gateway.wire.Parameters;
-import dev.anvil.gateway.wire.RequestHeaders;
+import dev.anvil.s3.http.Method;
+import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.RequestHeaders;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.anvil.gateway.s3;
 
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.RequestBody;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.Parameters;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.AppId;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.RequestHeaders;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.xml.XmlWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.Method;
-import dev.anvil.gateway.wire.Parameters;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.Method;
+import dev.anvil.s3.http.Parameters;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.gateway.wire.PercentDecoder;
+import dev.anvil.s3.http.PercentDecoder;
 
 /**
  * A bucket name of the form {@code TENANT:BUCKET}, with which Ceph's clients refer to buckets of other tenants. Bucket

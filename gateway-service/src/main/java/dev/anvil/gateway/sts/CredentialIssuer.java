@@ -3,7 +3,7 @@ package dev.anvil.gateway.sts;
 import dev.anvil.gateway.auth.SessionTokens;
 import dev.anvil.gateway.auth.StsSession;
 import dev.anvil.gateway.query.AwsQueryException;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.xml.XmlWriter;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;

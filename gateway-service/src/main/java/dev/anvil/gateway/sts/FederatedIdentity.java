@@ -1,6 +1,6 @@
 package dev.anvil.gateway.sts;
 
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.model.AdminRole;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.sts;
 
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Caller;
@@ -11,13 +11,13 @@ import dev.anvil.gateway.catalogue.RoleSource;
 import dev.anvil.gateway.query.AwsQueryConditionKeys;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
-import dev.anvil.gateway.xml.XmlWriter;
 import dev.anvil.model.AdminRole;
 import dev.anvil.policy.EffectivePermissions;
 import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.policy.Policy;
 import dev.anvil.policy.PolicyRequest;
 import dev.anvil.policy.RequestPrincipal;
+import dev.anvil.s3.xml.XmlWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.sts;
 
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
 import java.time.Duration;

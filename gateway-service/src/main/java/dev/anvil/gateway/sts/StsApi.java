@@ -1,6 +1,6 @@
 package dev.anvil.gateway.sts;
 
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.StsSession;
 import dev.anvil.gateway.identityprovider.InvalidWebIdentityException;
@@ -13,8 +13,8 @@ import dev.anvil.gateway.identityprovider.WebIdentityVerifier;
 import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
-import dev.anvil.gateway.xml.XmlWriter;
 import dev.anvil.model.AdminRole;
+import dev.anvil.s3.xml.XmlWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.anvil.gateway.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.memory.MemoryGateway;

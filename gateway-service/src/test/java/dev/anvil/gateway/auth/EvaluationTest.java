@@ -2,8 +2,8 @@ package dev.anvil.gateway.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.acl.CannedAcl;
 import dev.anvil.gateway.acl.Grantee;
 import dev.anvil.gateway.catalogue.Credential;

@@ -3,10 +3,10 @@ package dev.anvil.gateway.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.memory.LargeMemory;
 import dev.anvil.model.AdminRole;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;

@@ -2,10 +2,10 @@ package dev.anvil.gateway.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.BlobPins.PinResult;
-import dev.anvil.catalogue.ObjectAttributes;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.PartLayout;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.blob.BlobPins.PinResult;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ETag;

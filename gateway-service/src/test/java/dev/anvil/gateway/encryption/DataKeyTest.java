@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.blob.BlobSink;
-import dev.anvil.catalogue.Encryption;
-import dev.anvil.catalogue.EncryptionContext;
-import dev.anvil.catalogue.KmsKeyReference;
+import dev.anvil.catalogue.attribute.Encryption;
+import dev.anvil.catalogue.attribute.EncryptionContext;
+import dev.anvil.catalogue.attribute.KmsKeyReference;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ETag;

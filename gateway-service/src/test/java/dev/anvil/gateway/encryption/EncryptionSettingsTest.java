@@ -3,7 +3,7 @@ package dev.anvil.gateway.encryption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.catalogue.KmsKeyReference;
+import dev.anvil.catalogue.attribute.KmsKeyReference;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.anvil.gateway.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.s3.error.S3ErrorException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;

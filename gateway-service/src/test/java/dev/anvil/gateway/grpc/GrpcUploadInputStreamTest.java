@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.anvil.api.v1.ObjectMetadata;
 import dev.anvil.api.v1.PutObjectRequest;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.pace.MinRate;
-import dev.anvil.gateway.pace.SlowTransferDetector;
+import dev.anvil.gateway.admission.MinRate;
+import dev.anvil.gateway.admission.SlowTransferDetector;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.ObjectServiceGrpc;
-import dev.anvil.catalogue.NewBucket;
+import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.model.AdminRole;

@@ -1,5 +1,8 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.gateway.admission.AppRateLimiter;
+import dev.anvil.gateway.admission.MinRate;
+import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.CredentialDirectory;
 import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
@@ -11,9 +14,6 @@ import dev.anvil.gateway.iam.PolicySimulator;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
 import dev.anvil.gateway.identityprovider.ProviderReport;
 import dev.anvil.gateway.memory.MemoryGateway;
-import dev.anvil.gateway.pace.AppRateLimiter;
-import dev.anvil.gateway.pace.MinRate;
-import dev.anvil.gateway.pace.RequestAdmission;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.object.ObjectCopying;
 import dev.anvil.gateway.s3.object.ObjectLookup;
@@ -146,8 +146,8 @@ final class MemoryApi implements AutoCloseable {
                                 directory,
                                 MemoryGateway.accessKeys(directory),
                                 new PolicySimulator(authorizer, gateway.buckets, gateway.clock)),
-                        new IdentityProviderAdministration(new AccountActions(identities), new NoReports()),
-                        new IdentityImporter(new AccountActions(identities), identities),
+                        new IdentityProviderAdministration(new TenantIamClient(identities), new NoReports()),
+                        new IdentityImporter(new TenantIamClient(identities), identities),
                         (_, target) -> target))
                 .intercept(new BearerInterceptor(
                         tokens,

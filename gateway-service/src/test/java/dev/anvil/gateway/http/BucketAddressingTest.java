@@ -3,8 +3,8 @@ package dev.anvil.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.http.BucketAddressing.BucketAndKey;
+import dev.anvil.s3.error.S3ErrorException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

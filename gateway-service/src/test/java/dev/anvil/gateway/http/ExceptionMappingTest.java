@@ -2,10 +2,10 @@ package dev.anvil.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;

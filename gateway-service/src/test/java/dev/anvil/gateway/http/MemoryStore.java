@@ -5,17 +5,15 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onNewBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.body.BodyDigests;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.Tenant;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.identityprovider.AccountOidcProvider;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.model.AdminRole;
@@ -26,6 +24,8 @@ import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -40,7 +40,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Tenants, buckets and objects in memory, with simple handlers that are sufficient for S3 clients. */
-final class MemoryStore implements HandlerSource {
+final class MemoryStore implements S3OperationProvider {
     static final RegionName REGION = new RegionName("eu-test-1");
 
     record Stored(byte[] bytes, BodyDigests digests, Map<String, String> metadata, Instant modified, String client) {}

@@ -3,6 +3,7 @@ package dev.anvil.gateway.http;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.ListBucketsRequest;
 import dev.anvil.api.v1.ListBucketsResponse;
+import dev.anvil.gateway.admission.GrpcCallSizeLimits;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.CredentialDirectory;
 import dev.anvil.gateway.auth.RoleDirectory;
@@ -10,13 +11,12 @@ import dev.anvil.gateway.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.catalogue.RegionDirectory;
 import dev.anvil.gateway.catalogue.RoleSource;
 import dev.anvil.gateway.identityprovider.AccountOidcProviderSource;
-import dev.anvil.gateway.pace.GrpcCallSizeLimits;
 import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.BucketLookup;
 import dev.anvil.gateway.s3.Dispatcher;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.HandlerTable;
 import dev.anvil.gateway.s3.RequestForwarder;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.logging.AccessLogs;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
@@ -167,7 +167,7 @@ final class TestGateway implements AutoCloseable {
         }
 
         @Bean
-        HandlerTable handlerTable(List<HandlerSource> sources) {
+        HandlerTable handlerTable(List<S3OperationProvider> sources) {
             return new HandlerTable(sources);
         }
 
@@ -225,7 +225,7 @@ final class TestGateway implements AutoCloseable {
         }
 
         @Bean
-        ReadinessCheck readinessCheck() {
+        ReadinessCondition readinessCheck() {
             return () -> Optional.empty();
         }
     }

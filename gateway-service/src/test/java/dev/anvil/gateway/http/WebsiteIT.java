@@ -2,7 +2,7 @@ package dev.anvil.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.BucketSetting;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.http.RawClient.Response;
 import java.io.IOException;

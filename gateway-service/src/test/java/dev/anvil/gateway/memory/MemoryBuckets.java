@@ -1,8 +1,8 @@
 package dev.anvil.gateway.memory;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.NewBucket;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
+import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.BucketPage;
 import dev.anvil.gateway.s3.BucketLookup;

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.memory;
 
+import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.FetchedShardUnit;
 import dev.anvil.blob.PooledBytes;
-import dev.anvil.blob.ShardClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
@@ -33,7 +33,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /** Six drives in memory. */
-public final class MemoryDrives implements ShardClient {
+public final class MemoryDrives implements DrivesClient {
     private final List<DriveId> ids = Stream.generate(DriveId::create).limit(6).toList();
     private final Map<ShardId, List<byte[]>> sealed = new ConcurrentHashMap<>();
     private final Set<DriveId> dead = ConcurrentHashMap.newKeySet();

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.memory;
 
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -2,7 +2,6 @@ package dev.anvil.gateway.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.gateway.auth.AccessKey;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.memory.MemoryBuckets;
 import dev.anvil.gateway.memory.MemoryGateway;
@@ -12,8 +11,6 @@ import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
 import dev.anvil.gateway.s3.RequestOrigin;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.wire.Parameters;
-import dev.anvil.gateway.xml.XmlWriter;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.model.DriveId;
@@ -25,6 +22,9 @@ import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.xml.XmlWriter;
+import dev.anvil.signature.AccessKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -116,7 +116,7 @@ class MinioAdminOperationsTest {
                     operation,
                     Parameters.parse(query),
                     body,
-                    new AccessKey(
+                    new AccessKey<>(
                             List.of(SECRET),
                             MemoryGateway.accessKeys(_ -> Optional.empty()).ownerOf(credential))));
             ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -3,7 +3,7 @@ package dev.anvil.gateway.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.catalogue.BucketSetting;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.sharedcache.SharedCache;
 import dev.anvil.metadata.v1.Bucket;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;

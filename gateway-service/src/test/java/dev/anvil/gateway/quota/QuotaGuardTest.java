@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.catalogue.Usage;
 import dev.anvil.gateway.catalogue.UsageSource;
 import dev.anvil.model.BucketId;

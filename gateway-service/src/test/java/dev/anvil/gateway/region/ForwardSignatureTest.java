@@ -3,11 +3,11 @@ package dev.anvil.gateway.region;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.Parameters;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.RegionName;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.RequestHeaders;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

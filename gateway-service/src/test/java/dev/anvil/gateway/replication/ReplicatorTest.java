@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.ReplicationTarget;
-import dev.anvil.catalogue.UnreplicatedVersion;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.queue.ReplicationTarget;
+import dev.anvil.catalogue.queue.UnreplicatedVersion;
+import dev.anvil.copier.ReplicatedBucket;
+import dev.anvil.copier.VersionCopier;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
@@ -95,7 +97,8 @@ class ReplicatorTest {
             Replicator replicator = new Replicator(
                     queue,
                     clients,
-                    new VersionCopier(gateway.objects, gateway.reader, gateway.keys, gateway.clock),
+                    new VersionCopier(
+                            gateway.objects, (found, range) -> gateway.reader.open(found, null, range), gateway.clock),
                     1,
                     new SimpleMeterRegistry());
 

@@ -3,7 +3,7 @@ package dev.anvil.gateway.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.anvil.catalogue.ReplicationTarget;
+import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
-import dev.anvil.gateway.wire.Method;
+import dev.anvil.s3.http.Method;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -1,7 +1,7 @@
 package dev.anvil.gc.audit;
 
 import dev.anvil.blob.ShardException;
-import dev.anvil.catalogue.BlobPlacement;
+import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.model.BlobId;

@@ -1,6 +1,6 @@
 package dev.anvil.gc.audit;
 
-import dev.anvil.catalogue.BlobPlacement;
+import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;

@@ -1,6 +1,6 @@
 package dev.anvil.gc.blob;
 
-import dev.anvil.catalogue.BlobStatus;
+import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;

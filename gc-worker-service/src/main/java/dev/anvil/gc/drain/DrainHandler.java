@@ -1,7 +1,7 @@
 package dev.anvil.gc.drain;
 
-import dev.anvil.catalogue.BlobPlacement;
-import dev.anvil.catalogue.Task;
+import dev.anvil.catalogue.blob.BlobPlacement;
+import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.audit.ShardPlacementClient;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.RetryDelay;

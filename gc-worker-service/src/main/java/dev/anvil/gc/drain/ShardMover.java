@@ -3,7 +3,7 @@ package dev.anvil.gc.drain;
 import dev.anvil.blob.BlobRepairer;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.TooFewShardsException;
-import dev.anvil.catalogue.BlobStatus;
+import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.TargetDriveSelector;
 import dev.anvil.model.BlobId;

@@ -1,11 +1,11 @@
 package dev.anvil.gc.expire;
 
 import dev.anvil.catalogue.DeletionRequest;
-import dev.anvil.catalogue.PageLimit;
-import dev.anvil.catalogue.UploadPage;
-import dev.anvil.catalogue.UploadRef;
-import dev.anvil.catalogue.VersionPage;
 import dev.anvil.catalogue.lifecycle.LifecycleRules;
+import dev.anvil.catalogue.listing.PageLimit;
+import dev.anvil.catalogue.listing.UploadPage;
+import dev.anvil.catalogue.listing.VersionPage;
+import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;

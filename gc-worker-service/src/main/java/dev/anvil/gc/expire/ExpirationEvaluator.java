@@ -1,11 +1,11 @@
 package dev.anvil.gc.expire;
 
 import dev.anvil.catalogue.DeletionRequest;
-import dev.anvil.catalogue.ListEntry;
-import dev.anvil.catalogue.ObjectSummary;
 import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.lifecycle.LifecycleCalendar;
 import dev.anvil.catalogue.lifecycle.LifecycleRules;
+import dev.anvil.catalogue.listing.ListEntry;
+import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.model.ETag;
 import dev.anvil.model.VersionId;
 import java.time.Instant;

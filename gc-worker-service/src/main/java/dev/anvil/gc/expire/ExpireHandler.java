@@ -1,13 +1,13 @@
 package dev.anvil.gc.expire;
 
-import dev.anvil.catalogue.Task;
-import dev.anvil.catalogue.Upload;
-import dev.anvil.catalogue.UploadEntry;
-import dev.anvil.catalogue.UploadPage;
-import dev.anvil.catalogue.UploadRef;
-import dev.anvil.catalogue.VersionPage;
 import dev.anvil.catalogue.lifecycle.LifecycleCalendar;
 import dev.anvil.catalogue.lifecycle.LifecycleRules;
+import dev.anvil.catalogue.listing.Upload;
+import dev.anvil.catalogue.listing.UploadEntry;
+import dev.anvil.catalogue.listing.UploadPage;
+import dev.anvil.catalogue.listing.VersionPage;
+import dev.anvil.catalogue.multipart.UploadRef;
+import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.expire.BucketContentsClient.BucketLifecycle;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.TaskHandler;

@@ -1,6 +1,6 @@
 package dev.anvil.gc.lease;
 
-import dev.anvil.catalogue.Task;
+import dev.anvil.catalogue.queue.Task;
 import dev.anvil.model.task.TaskType;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package dev.anvil.gc.lease;
 
-import dev.anvil.catalogue.Task;
+import dev.anvil.catalogue.queue.Task;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import java.time.Duration;

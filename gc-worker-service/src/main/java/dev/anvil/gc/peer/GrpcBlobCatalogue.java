@@ -1,6 +1,6 @@
 package dev.anvil.gc.peer;
 
-import dev.anvil.catalogue.BlobStatus;
+import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.peer.BlobProtoConverter;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;

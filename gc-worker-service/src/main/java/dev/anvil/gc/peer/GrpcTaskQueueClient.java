@@ -1,8 +1,8 @@
 package dev.anvil.gc.peer;
 
-import dev.anvil.catalogue.Task;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.TaskProtoConverter;
+import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.drain.DrainTaskCreator;
 import dev.anvil.gc.lease.BatchHandler;
 import dev.anvil.gc.lease.TaskQueueClient;

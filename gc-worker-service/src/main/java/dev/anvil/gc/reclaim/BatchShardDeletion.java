@@ -1,6 +1,6 @@
 package dev.anvil.gc.reclaim;
 
-import dev.anvil.blob.ShardClient;
+import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.gc.blob.DrivesDeclaredLost;
@@ -22,10 +22,10 @@ final class BatchShardDeletion {
 
     private record ShardToDelete(BlobDeletionProgress blob, ShardId shard) {}
 
-    private final ShardClient drives;
+    private final DrivesClient drives;
     private final DrivesDeclaredLost decommissioned;
 
-    BatchShardDeletion(ShardClient drives, DrivesDeclaredLost decommissioned) {
+    BatchShardDeletion(DrivesClient drives, DrivesDeclaredLost decommissioned) {
         this.drives = drives;
         this.decommissioned = decommissioned;
     }

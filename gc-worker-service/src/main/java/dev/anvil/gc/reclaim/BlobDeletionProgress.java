@@ -1,6 +1,6 @@
 package dev.anvil.gc.reclaim;
 
-import dev.anvil.catalogue.Task;
+import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;

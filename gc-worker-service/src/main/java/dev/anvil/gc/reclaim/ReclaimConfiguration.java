@@ -1,6 +1,6 @@
 package dev.anvil.gc.reclaim;
 
-import dev.anvil.blob.ShardClient;
+import dev.anvil.blob.DrivesClient;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.DrivesDeclaredLost;
 import dev.anvil.gc.lease.RetryDelay;
@@ -13,7 +13,7 @@ class ReclaimConfiguration {
     @Bean
     ReclaimHandler reclaimHandler(
             BlobCatalogue catalogue,
-            ShardClient drives,
+            DrivesClient drives,
             DrivesDeclaredLost decommissioned,
             RetryDelay retryDelay,
             InstantSource clock) {

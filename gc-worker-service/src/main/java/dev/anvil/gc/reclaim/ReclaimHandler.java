@@ -1,7 +1,7 @@
 package dev.anvil.gc.reclaim;
 
-import dev.anvil.catalogue.BlobStatus;
-import dev.anvil.catalogue.Task;
+import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.lease.BatchHandler;
 import dev.anvil.gc.lease.LeaseCheck;

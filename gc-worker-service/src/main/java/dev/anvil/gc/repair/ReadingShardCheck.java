@@ -1,7 +1,7 @@
 package dev.anvil.gc.repair;
 
+import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.FetchedShardUnit;
-import dev.anvil.blob.ShardClient;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
@@ -21,9 +21,9 @@ final class ReadingShardCheck implements ShardCheck {
     /** The number of units that are requested in advance, which limits the memory. */
     private static final int WINDOW = 4;
 
-    private final ShardClient drives;
+    private final DrivesClient drives;
 
-    ReadingShardCheck(ShardClient drives) {
+    ReadingShardCheck(DrivesClient drives) {
         this.drives = drives;
     }
 

@@ -1,7 +1,7 @@
 package dev.anvil.gc.repair;
 
 import dev.anvil.blob.BlobRepairer;
-import dev.anvil.blob.ShardClient;
+import dev.anvil.blob.DrivesClient;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.HealthyTargetDriveSelector;
 import dev.anvil.gc.blob.LostDriveDetector;
@@ -17,7 +17,7 @@ class RepairConfiguration {
     RepairHandler repairHandler(
             BlobCatalogue catalogue,
             BlobRepairer repairer,
-            ShardClient drives,
+            DrivesClient drives,
             MembershipLink membership,
             LostDriveDetector lostDrives,
             RetryDelay retryDelay,

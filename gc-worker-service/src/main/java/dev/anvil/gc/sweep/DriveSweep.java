@@ -1,6 +1,6 @@
 package dev.anvil.gc.sweep;
 
-import dev.anvil.blob.ShardClient;
+import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.lease.LeaseCheck;
@@ -41,14 +41,14 @@ public final class DriveSweep {
 
     private final BlobCatalogue catalogue;
     private final DriveContentsClient contents;
-    private final ShardClient drives;
+    private final DrivesClient drives;
     private final SweepSettings settings;
     private final InstantSource clock;
 
     public DriveSweep(
             BlobCatalogue catalogue,
             DriveContentsClient contents,
-            ShardClient drives,
+            DrivesClient drives,
             SweepSettings settings,
             InstantSource clock) {
         this.catalogue = catalogue;

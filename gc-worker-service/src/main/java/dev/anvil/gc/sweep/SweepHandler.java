@@ -1,6 +1,6 @@
 package dev.anvil.gc.sweep;
 
-import dev.anvil.catalogue.Task;
+import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.TaskHandler;
 import dev.anvil.gc.lease.TaskOutcome;

@@ -2,7 +2,7 @@ package dev.anvil.gc.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.BlobPlacement;
+import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;

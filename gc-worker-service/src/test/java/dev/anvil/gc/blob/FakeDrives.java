@@ -1,6 +1,6 @@
 package dev.anvil.gc.blob;
 
-import dev.anvil.blob.ShardClient;
+import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Drives in memory that can be made unreachable. */
-public final class FakeDrives implements ShardClient {
+public final class FakeDrives implements DrivesClient {
     public final Map<DriveId, Set<ShardId>> shards = new LinkedHashMap<>();
     public final Set<DriveId> unreachable = new HashSet<>();
     public final Set<ShardDeletionReason> reasons = new HashSet<>();

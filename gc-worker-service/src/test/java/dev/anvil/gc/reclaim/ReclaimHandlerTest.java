@@ -3,8 +3,8 @@ package dev.anvil.gc.reclaim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.blob.ShardDeletionReason;
-import dev.anvil.catalogue.BlobStatus;
-import dev.anvil.catalogue.Task;
+import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.LeasedTasks;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;

@@ -2,9 +2,9 @@ package dev.anvil.gc.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.FetchedShardUnit;
 import dev.anvil.blob.PooledBytes;
-import dev.anvil.blob.ShardClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
@@ -57,7 +57,7 @@ class ReadingShardCheckTest {
     }
 
     /** A drive that answers immediately in the calling thread. */
-    private static final class OneShard implements ShardClient {
+    private static final class OneShard implements DrivesClient {
         int badAt = Integer.MAX_VALUE;
         int given;
         int mostWaiting;

@@ -15,7 +15,7 @@ public final class BlobIoFactory {
 
     /** @param buffers the buffer pool, which is shared with the drives */
     public BlobIoFactory(
-            ShardClient drives,
+            DrivesClient drives,
             ErasureCoderFactory coding,
             BlobIoSettings settings,
             BufferPool buffers,

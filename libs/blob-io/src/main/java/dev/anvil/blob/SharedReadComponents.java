@@ -4,7 +4,7 @@ import dev.anvil.erasure.ErasureCoderFactory;
 
 /** The components that all reads share. */
 record SharedReadComponents(
-        ShardClient drives,
+        DrivesClient drives,
         ErasureCoderFactory coding,
         BlobIoSettings settings,
         BufferPool buffers,

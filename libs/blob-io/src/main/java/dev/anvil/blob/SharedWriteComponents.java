@@ -4,7 +4,7 @@ import dev.anvil.erasure.ErasureCoderFactory;
 
 /** The components that all writes share. */
 record SharedWriteComponents(
-        ShardClient drives,
+        DrivesClient drives,
         ErasureCoderFactory coding,
         BlobIoSettings settings,
         BufferPool buffers,

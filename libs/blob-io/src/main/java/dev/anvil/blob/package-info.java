@@ -6,7 +6,7 @@
  *
  * <p>Always: the memory is limited by {@link dev.anvil.blob.BlobIoSettings}, whatever the size of a blob; every byte
  * that reaches a sink was verified by a checksum; every wait has a timeout; a shard id is never used twice. The port to
- * the drives is {@link dev.anvil.blob.ShardClient}; {@code dev.anvil.blob.peer} implements it with gRPC.
+ * the drives is {@link dev.anvil.blob.DrivesClient}; {@code dev.anvil.blob.peer} implements it with gRPC.
  */
 @NullMarked
 package dev.anvil.blob;

@@ -15,7 +15,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Drives in memory with configurable failures. */
-final class FakeDrives implements ShardClient {
+final class FakeDrives implements DrivesClient {
     private final AtomicInteger lending = new AtomicInteger();
     private final AtomicInteger lent = new AtomicInteger();
 

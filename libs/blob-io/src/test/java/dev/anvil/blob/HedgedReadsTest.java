@@ -132,7 +132,7 @@ final class HedgedReadsTest {
         assertThat(out.toByteArray()).isEqualTo(body);
     }
 
-    private static BlobIoFactory on(ShardClient drives, BlobIoSettings settings) {
+    private static BlobIoFactory on(DrivesClient drives, BlobIoSettings settings) {
         return new BlobIoFactory(
                 drives,
                 ErasureCoderFactory.choose(CodingKernelType.AUTO),
@@ -208,12 +208,12 @@ final class HedgedReadsTest {
     }
 
     /** Delays the answers of the drives. */
-    private static final class DelayingDrives implements ShardClient {
-        private final ShardClient behind;
+    private static final class DelayingDrives implements DrivesClient {
+        private final DrivesClient behind;
         private final Map<DriveId, Duration> delays = new ConcurrentHashMap<>();
         private final AtomicInteger reads = new AtomicInteger();
 
-        DelayingDrives(ShardClient behind) {
+        DelayingDrives(DrivesClient behind) {
             this.behind = behind;
         }
 

@@ -1,5 +1,6 @@
 package dev.anvil.catalogue;
 
+import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.model.ETag;
 import dev.anvil.model.VersionId;
 import java.time.Instant;

@@ -1,5 +1,13 @@
 package dev.anvil.catalogue;
 
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.listing.ListQuery;
+import dev.anvil.catalogue.listing.ObjectPage;
+import dev.anvil.catalogue.listing.PageLimit;
+import dev.anvil.catalogue.listing.VersionPage;
+import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;

@@ -1,5 +1,6 @@
 package dev.anvil.catalogue;
 
+import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.model.AppId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;

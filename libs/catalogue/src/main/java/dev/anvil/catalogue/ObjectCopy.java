@@ -1,5 +1,7 @@
 package dev.anvil.catalogue;
 
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.model.AppId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;

@@ -1,5 +1,6 @@
 package dev.anvil.catalogue;
 
+import dev.anvil.catalogue.attribute.Retention;
 import org.jspecify.annotations.Nullable;
 
 /** A change of a version's object lock. */

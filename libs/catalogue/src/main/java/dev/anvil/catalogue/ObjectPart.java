@@ -1,5 +1,6 @@
 package dev.anvil.catalogue;
 
+import dev.anvil.catalogue.attribute.StoredChecksum;
 import java.util.List;
 
 /** A part of a completed multipart object. */

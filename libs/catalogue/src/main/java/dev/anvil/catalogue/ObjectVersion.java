@@ -1,5 +1,7 @@
 package dev.anvil.catalogue;
 
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectBlobOffsets;
@@ -42,8 +44,8 @@ public record ObjectVersion(
                 IntStream.range(0, remainingBlobs.count()).mapToObj(remainingBlobs::blob));
     }
 
-    public VersionContent content() {
-        return new VersionContent(etag, modified);
+    public VersionFingerprint content() {
+        return new VersionFingerprint(etag, modified);
     }
 
     public boolean isEncrypted() {

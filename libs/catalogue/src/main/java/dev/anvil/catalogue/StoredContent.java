@@ -1,5 +1,6 @@
 package dev.anvil.catalogue;
 
+import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ETag;
 import java.util.List;

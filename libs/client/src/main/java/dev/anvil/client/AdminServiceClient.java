@@ -88,17 +88,17 @@ public final class AdminServiceClient {
         this.stub = stub;
     }
 
-    public Region createRegion(String name, String endpoint) {
-        return Region.of(withDeadline()
+    public RegionInfo createRegion(String name, String endpoint) {
+        return RegionInfo.of(withDeadline()
                 .createRegion(CreateRegionRequest.newBuilder()
                         .setName(name)
                         .setEndpoint(endpoint)
                         .build()));
     }
 
-    public List<Region> regions() {
+    public List<RegionInfo> regions() {
         return withDeadline().listRegions(ListRegionsRequest.getDefaultInstance()).getRegionsList().stream()
-                .map(Region::of)
+                .map(RegionInfo::of)
                 .toList();
     }
 
@@ -106,7 +106,7 @@ public final class AdminServiceClient {
      * @param to the S3 endpoint of the other store, followed by the name of the bucket if it differs
      * @param restoreDeleted whether versions that were deleted for good in the other store return
      */
-    public Replication putReplication(
+    public ReplicationInfo putReplication(
             String bucket, URI to, String region, String accessKey, String secretKey, boolean restoreDeleted) {
         String path = to.getPath() == null ? "" : to.getPath().replaceAll("^/|/$", "");
         ReplicationTarget target = ReplicationTarget.newBuilder()
@@ -116,7 +116,7 @@ public final class AdminServiceClient {
                 .setAccessKey(accessKey)
                 .setSecretKey(secretKey)
                 .build();
-        return Replication.of(stub.withDeadlineAfter(REPLICATION_DEADLINE_SECONDS, TimeUnit.SECONDS)
+        return ReplicationInfo.of(stub.withDeadlineAfter(REPLICATION_DEADLINE_SECONDS, TimeUnit.SECONDS)
                 .putReplication(PutReplicationRequest.newBuilder()
                         .setBucket(bucket)
                         .setTarget(target)
@@ -124,8 +124,8 @@ public final class AdminServiceClient {
                         .build()));
     }
 
-    public List<Replication> replications() {
-        List<Replication> replications = new ArrayList<>();
+    public List<ReplicationInfo> replications() {
+        List<ReplicationInfo> replications = new ArrayList<>();
         ListReplicationsResponse page;
         do {
             page = withDeadline()
@@ -136,7 +136,7 @@ public final class AdminServiceClient {
                                             : replications.getLast().bucket())
                             .setLimit(PAGE_SIZE)
                             .build());
-            page.getReplicationsList().stream().map(Replication::of).forEach(replications::add);
+            page.getReplicationsList().stream().map(ReplicationInfo::of).forEach(replications::add);
         } while (page.getMore() && page.getReplicationsCount() > 0);
         return replications;
     }
@@ -148,7 +148,7 @@ public final class AdminServiceClient {
     }
 
     /** @param accountId the id in ARNs; an empty one for ARNs without it; null for a random one */
-    public Tenant createTenant(String name, String displayName, String email, @Nullable String accountId) {
+    public TenantInfo createTenant(String name, String displayName, String email, @Nullable String accountId) {
         CreateTenantRequest.Builder request = CreateTenantRequest.newBuilder()
                 .setName(name)
                 .setDisplayName(displayName)
@@ -156,11 +156,11 @@ public final class AdminServiceClient {
         if (accountId != null) {
             request.setAccountId(accountId);
         }
-        return Tenant.of(withDeadline().createTenant(request.build()));
+        return TenantInfo.of(withDeadline().createTenant(request.build()));
     }
 
-    public List<Tenant> tenants() {
-        List<Tenant> tenants = new ArrayList<>();
+    public List<TenantInfo> tenants() {
+        List<TenantInfo> tenants = new ArrayList<>();
         ListTenantsResponse page;
         do {
             String after = tenants.isEmpty() ? "" : tenants.getLast().name();
@@ -169,7 +169,7 @@ public final class AdminServiceClient {
                             .setAfter(after)
                             .setLimit(PAGE_SIZE)
                             .build());
-            page.getTenantsList().stream().map(Tenant::of).forEach(tenants::add);
+            page.getTenantsList().stream().map(TenantInfo::of).forEach(tenants::add);
         } while (page.getMore() && page.getTenantsCount() > 0);
         return tenants;
     }
@@ -223,8 +223,8 @@ public final class AdminServiceClient {
                         .build()));
     }
 
-    public Region updateRegion(String name, String endpoint) {
-        return Region.of(withDeadline()
+    public RegionInfo updateRegion(String name, String endpoint) {
+        return RegionInfo.of(withDeadline()
                 .updateRegion(UpdateRegionRequest.newBuilder()
                         .setName(name)
                         .setEndpoint(endpoint)
@@ -236,13 +236,14 @@ public final class AdminServiceClient {
                 .deleteRegion(DeleteRegionRequest.newBuilder().setName(name).build());
     }
 
-    public Tenant tenant(String name) {
-        return Tenant.of(withDeadline()
+    public TenantInfo tenant(String name) {
+        return TenantInfo.of(withDeadline()
                 .getTenant(GetTenantRequest.newBuilder().setName(name).build()));
     }
 
     /** Null leaves a property unchanged. */
-    public Tenant updateTenant(String name, @Nullable String displayName, @Nullable String email, QuotaUpdate quota) {
+    public TenantInfo updateTenant(
+            String name, @Nullable String displayName, @Nullable String email, QuotaUpdate quota) {
         UpdateTenantRequest.Builder request =
                 UpdateTenantRequest.newBuilder().setName(name).setQuota(quota.toProto());
         if (displayName != null) {
@@ -251,16 +252,16 @@ public final class AdminServiceClient {
         if (email != null) {
             request.setEmail(email);
         }
-        return Tenant.of(withDeadline().updateTenant(request.build()));
+        return TenantInfo.of(withDeadline().updateTenant(request.build()));
     }
 
-    public Usage tenantUsage(String name) {
-        return Usage.of(withDeadline()
+    public UsageInfo tenantUsage(String name) {
+        return UsageInfo.of(withDeadline()
                 .getTenantUsage(GetTenantUsageRequest.newBuilder().setName(name).build()));
     }
 
-    public App app(String tenant, String name) {
-        return App.of(withDeadline()
+    public AppInfo app(String tenant, String name) {
+        return AppInfo.of(withDeadline()
                 .getApp(GetAppRequest.newBuilder()
                         .setTenant(tenant)
                         .setName(name)
@@ -268,7 +269,7 @@ public final class AdminServiceClient {
     }
 
     /** Null leaves a property unchanged; an empty expiry removes it. */
-    public App updateApp(
+    public AppInfo updateApp(
             String tenant,
             String name,
             @Nullable Boolean enabled,
@@ -285,7 +286,7 @@ public final class AdminServiceClient {
         if (expires != null) {
             request.setExpiresMillis(expires.map(Instant::toEpochMilli).orElse(0L));
         }
-        return App.of(withDeadline().updateApp(request.build()));
+        return AppInfo.of(withDeadline().updateApp(request.build()));
     }
 
     public AppCredentials rotateSecret(String tenant, String name, Duration overlap) {
@@ -298,21 +299,21 @@ public final class AdminServiceClient {
     }
 
     /** Returns the apps with an admin role. */
-    public List<App> administrators() {
+    public List<AppInfo> administrators() {
         return withDeadline().listAdministrators(ListAdministratorsRequest.getDefaultInstance()).getAppsList().stream()
-                .map(App::of)
+                .map(AppInfo::of)
                 .toList();
     }
 
     /** Returns the providers of a tenant, or those with which people sign in if the name is empty. */
-    public List<IdentityProvider> identityProviders(String tenant) {
+    public List<IdentityProviderInfo> identityProviders(String tenant) {
         return withDeadline()
                 .listIdentityProviders(ListIdentityProvidersRequest.newBuilder()
                         .setTenant(tenant)
                         .build())
                 .getProvidersList()
                 .stream()
-                .map(IdentityProvider::of)
+                .map(IdentityProviderInfo::of)
                 .toList();
     }
 
@@ -407,19 +408,19 @@ public final class AdminServiceClient {
                 .deleteBucket(LookUpBucketRequest.newBuilder().setName(name).build());
     }
 
-    public Usage bucketUsage(String name) {
-        return Usage.of(withDeadline()
+    public UsageInfo bucketUsage(String name) {
+        return UsageInfo.of(withDeadline()
                 .getBucketUsage(
                         GetBucketUsageRequest.newBuilder().setBucket(name).build()));
     }
 
-    public Task task(long taskId) {
-        return Task.of(withDeadline()
+    public TaskInfo task(long taskId) {
+        return TaskInfo.of(withDeadline()
                 .getTask(GetTaskRequest.newBuilder().setTaskId(taskId).build()));
     }
 
-    public Task cancelTask(long taskId) {
-        return Task.of(withDeadline()
+    public TaskInfo cancelTask(long taskId) {
+        return TaskInfo.of(withDeadline()
                 .cancelTask(CancelTaskRequest.newBuilder().setTaskId(taskId).build()));
     }
 
@@ -444,8 +445,8 @@ public final class AdminServiceClient {
     }
 
     /** Returns the newest entries. */
-    public List<AuditLine> audit(int limit) {
-        List<AuditLine> entries = new ArrayList<>();
+    public List<AuditEntryInfo> audit(int limit) {
+        List<AuditEntryInfo> entries = new ArrayList<>();
         ListAuditResponse page;
         do {
             page = withDeadline()
@@ -453,13 +454,13 @@ public final class AdminServiceClient {
                             .setBefore(entries.isEmpty() ? 0 : entries.getLast().id())
                             .setLimit(Math.min(PAGE_SIZE, limit - entries.size()))
                             .build());
-            page.getEntriesList().stream().map(AuditLine::of).forEach(entries::add);
+            page.getEntriesList().stream().map(AuditEntryInfo::of).forEach(entries::add);
         } while (page.getMore() && page.getEntriesCount() > 0 && entries.size() < limit);
         return entries;
     }
 
-    public List<App> apps(String tenant) {
-        List<App> apps = new ArrayList<>();
+    public List<AppInfo> apps(String tenant) {
+        List<AppInfo> apps = new ArrayList<>();
         ListAppsResponse page;
         do {
             String after = apps.isEmpty() ? "" : apps.getLast().name();
@@ -469,7 +470,7 @@ public final class AdminServiceClient {
                             .setAfter(after)
                             .setLimit(PAGE_SIZE)
                             .build());
-            page.getAppsList().stream().map(App::of).forEach(apps::add);
+            page.getAppsList().stream().map(AppInfo::of).forEach(apps::add);
         } while (page.getMore() && page.getAppsCount() > 0);
         return apps;
     }
@@ -482,12 +483,12 @@ public final class AdminServiceClient {
                         .build());
     }
 
-    public App grant(String tenant, String app, AppPolicy policy) {
-        return App.of(withDeadline().grantPolicy(request(tenant, app, policy)));
+    public AppInfo grant(String tenant, String app, AppPolicy policy) {
+        return AppInfo.of(withDeadline().grantPolicy(request(tenant, app, policy)));
     }
 
-    public App revoke(String tenant, String app, AppPolicy policy) {
-        return App.of(withDeadline().revokePolicy(request(tenant, app, policy)));
+    public AppInfo revoke(String tenant, String app, AppPolicy policy) {
+        return AppInfo.of(withDeadline().revokePolicy(request(tenant, app, policy)));
     }
 
     private static Policy message(AppPolicy policy) {
@@ -506,8 +507,8 @@ public final class AdminServiceClient {
     }
 
     /** Returns the oldest tasks; state and type are optional filters. */
-    public List<Task> tasks(Optional<String> state, Optional<String> type, int limit) {
-        List<Task> tasks = new ArrayList<>();
+    public List<TaskInfo> tasks(Optional<String> state, Optional<String> type, int limit) {
+        List<TaskInfo> tasks = new ArrayList<>();
         ListTasksResponse page;
         do {
             ListTasksRequest.Builder request = ListTasksRequest.newBuilder()
@@ -518,13 +519,13 @@ public final class AdminServiceClient {
             type.map(name -> TaskType.valueOf(ProtoEnumNames.constant(name, "TASK_TYPE_")))
                     .ifPresent(request::setType);
             page = withDeadline().listTasks(request.build());
-            page.getTasksList().stream().map(Task::of).forEach(tasks::add);
+            page.getTasksList().stream().map(TaskInfo::of).forEach(tasks::add);
         } while (page.getMore() && page.getTasksCount() > 0 && tasks.size() < limit);
         return tasks;
     }
 
-    public Task retryTask(long taskId) {
-        return Task.of(withDeadline()
+    public TaskInfo retryTask(long taskId) {
+        return TaskInfo.of(withDeadline()
                 .retryTask(RetryTaskRequest.newBuilder().setTaskId(taskId).build()));
     }
 
@@ -532,16 +533,16 @@ public final class AdminServiceClient {
         return TaskCounts.of(withDeadline().countTasks(CountTasksRequest.getDefaultInstance()));
     }
 
-    public ClusterView clusterView() {
-        return ClusterView.of(withDeadline().getClusterView(GetViewRequest.getDefaultInstance()));
+    public ClusterInfo clusterView() {
+        return ClusterInfo.of(withDeadline().getClusterView(GetViewRequest.getDefaultInstance()));
     }
 
     /**
      * @param state up, draining or decommissioned
      * @param acceptLoss whether the node may be removed although it still has shards of objects
      */
-    public ClusterView setNodeState(String nodeId, String state, boolean acceptLoss) {
-        return ClusterView.of(stub.withDeadlineAfter(SHARD_COUNT_DEADLINE_SECONDS, TimeUnit.SECONDS)
+    public ClusterInfo setNodeState(String nodeId, String state, boolean acceptLoss) {
+        return ClusterInfo.of(stub.withDeadlineAfter(SHARD_COUNT_DEADLINE_SECONDS, TimeUnit.SECONDS)
                 .setNodeState(SetNodeStateRequest.newBuilder()
                         .setNodeId(nodeId)
                         .setAcceptLoss(acceptLoss)

@@ -20,8 +20,8 @@ public record BucketDetail(
                 bucket.getTenantName(),
                 bucket.getRegion(),
                 Instant.ofEpochMilli(bucket.getCreatedMillis()),
-                Tenant.quota(bucket.getQuota()),
-                Tenant.quota(bucket.getTenantQuota()),
+                TenantInfo.quota(bucket.getQuota()),
+                TenantInfo.quota(bucket.getTenantQuota()),
                 new TreeMap<>(bucket.getSettingsMap()));
     }
 }

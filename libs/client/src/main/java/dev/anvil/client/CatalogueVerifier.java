@@ -50,9 +50,9 @@ final class CatalogueVerifier {
         verifyBlobs();
         Map<ByteString, List<CatalogueVerificationResult.StoredObject>> objects =
                 new BlobObjectsLookup(stub).find(List.copyOf(damaged.keySet()));
-        for (Node node : ClusterView.of(stub.get().getClusterView(GetViewRequest.getDefaultInstance()))
+        for (NodeInfo node : ClusterInfo.of(stub.get().getClusterView(GetViewRequest.getDefaultInstance()))
                 .nodes()) {
-            for (Node.Drive drive : node.drives()) {
+            for (NodeInfo.Drive drive : node.drives()) {
                 if (!drive.isGone()) {
                     verifyDrive(drive.driveId(), node.nodeId());
                 }

@@ -24,7 +24,7 @@ public record FailureTolerance(String scheme, int drives, int nodes) {
      * Returns empty if the nodes have no drives. Drives that are lost, removed or unreachable for other nodes do not
      * count; those that are down do.
      */
-    public static Optional<FailureTolerance> of(Collection<Node> nodes) {
+    public static Optional<FailureTolerance> of(Collection<NodeInfo> nodes) {
         List<PlacementDrive> drives = nodes.stream()
                 .flatMap(node -> node.drives().stream()
                         .filter(drive -> !drive.isGone() && !drive.isUnreachable())
@@ -38,7 +38,7 @@ public record FailureTolerance(String scheme, int drives, int nodes) {
                 scheme.toString(), scheme.parity(), NodeFailureTolerance.toleratedNodeFailures(drives, scheme)));
     }
 
-    private static PlacementDrive toPlacementDrive(Node node, Node.Drive drive) {
+    private static PlacementDrive toPlacementDrive(NodeInfo node, NodeInfo.Drive drive) {
         return new PlacementDrive(
                 DriveId.parse(drive.driveId()),
                 new NodeId(UUID.nameUUIDFromBytes(node.nodeId().getBytes(StandardCharsets.UTF_8))),

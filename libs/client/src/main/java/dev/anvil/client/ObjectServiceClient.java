@@ -223,7 +223,7 @@ public final class ObjectServiceClient {
                         .build());
     }
 
-    public ObjectPage list(String bucket, String prefix, String delimiter, String token) {
+    public ObjectEntryPage list(String bucket, String prefix, String delimiter, String token) {
         ListObjectsResponse page = withDeadline()
                 .listObjects(ListObjectsRequest.newBuilder()
                         .setBucketName(bucket)
@@ -232,7 +232,7 @@ public final class ObjectServiceClient {
                         .setMaxKeys(PAGE_SIZE)
                         .setPageToken(token)
                         .build());
-        return new ObjectPage(
+        return new ObjectEntryPage(
                 page.getObjectsList().stream().map(ObjectEntry::of).toList(),
                 page.getCommonPrefixesList().stream().toList(),
                 page.getNextPageToken());

@@ -18,7 +18,7 @@ public record RegisteredService(
         String address,
         String zone,
         Instant since,
-        List<Node.Drive> drives) {
+        List<NodeInfo.Drive> drives) {
     static RegisteredService of(dev.anvil.membership.v1.Node node) {
         return new RegisteredService(
                 node.getNodeId(),
@@ -30,7 +30,7 @@ public record RegisteredService(
                 node.getZone(),
                 Instant.ofEpochMilli(node.getSinceMillis()),
                 node.getDrivesList().stream()
-                        .map(drive -> Node.Drive.of(drive, node.getUnreachable()))
+                        .map(drive -> NodeInfo.Drive.of(drive, node.getUnreachable()))
                         .toList());
     }
 

@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FailureToleranceTest {
-    private static List<Node> nodes(int count, int drives, String state) {
+    private static List<NodeInfo> nodes(int count, int drives, String state) {
         return IntStream.range(0, count)
-                .mapToObj(number -> new Node(
+                .mapToObj(number -> new NodeInfo(
                         "node-" + number,
                         "",
                         state,
@@ -25,7 +25,7 @@ class FailureToleranceTest {
                         0,
                         IntStream.range(0, drives)
                                 .mapToObj(drive ->
-                                        new Node.Drive(new UUID(number, drive).toString(), state, 1_000_000, 0))
+                                        new NodeInfo.Drive(new UUID(number, drive).toString(), state, 1_000_000, 0))
                                 .toList()))
                 .toList();
     }
@@ -56,9 +56,9 @@ class FailureToleranceTest {
                     .setReadable(true)
                     .setWritable(true);
         }
-        List<Node> nodes = ClusterView.of(view.build()).nodes();
+        List<NodeInfo> nodes = ClusterInfo.of(view.build()).nodes();
 
-        assertThat(nodes).filteredOn(Node::hasUnreachableDrives).hasSize(4);
+        assertThat(nodes).filteredOn(NodeInfo::hasUnreachableDrives).hasSize(4);
         assertThat(FailureTolerance.of(nodes).map(FailureTolerance::drives)).contains(1);
     }
 }

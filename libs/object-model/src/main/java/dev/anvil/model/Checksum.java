@@ -1,6 +1,8 @@
 package dev.anvil.model;
 
+import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Locale;
 
 /** A checksum by one of S3's algorithms. */
 public record Checksum(Algorithm algorithm, byte[] bytes) {
@@ -26,6 +28,10 @@ public record Checksum(Algorithm algorithm, byte[] bytes) {
         public int length() {
             return length;
         }
+
+        public String headerName() {
+            return "x-amz-checksum-" + name().toLowerCase(Locale.ROOT);
+        }
     }
 
     public Checksum {
@@ -43,14 +49,12 @@ public record Checksum(Algorithm algorithm, byte[] bytes) {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Checksum that
-                && algorithm == that.algorithm
-                && java.util.Arrays.equals(bytes, that.bytes);
+        return other instanceof Checksum that && algorithm == that.algorithm && Arrays.equals(bytes, that.bytes);
     }
 
     @Override
     public int hashCode() {
-        return 31 * algorithm.hashCode() + java.util.Arrays.hashCode(bytes);
+        return 31 * algorithm.hashCode() + Arrays.hashCode(bytes);
     }
 
     @Override

@@ -67,7 +67,7 @@ public final class AppPolicyTranslator {
     private static Statement allow(
             String name, Set<String> actions, ResourcePatterns.Pattern resource, Condition... conditions) {
         return new Statement(
-                new Reason(PolicyKind.IDENTITY, name, PolicyKind.IDENTITY.describe(name)),
+                new DecisionReason(PolicyKind.IDENTITY, name, PolicyKind.IDENTITY.describe(name)),
                 Effect.ALLOW,
                 PrincipalPatterns.ALL,
                 ActionPatterns.of(false, actions),

@@ -21,8 +21,8 @@ public record EffectivePermissions(
     /** The permissions of the root user in its account. */
     public static final EffectivePermissions ROOT = new EffectivePermissions(Policy.ALL, List.of(), null);
 
-    private static final PolicyResult WITHIN_LIMITS =
-            new PolicyResult(PolicyDecision.ALLOWED, Reason.of("the permissions boundary and session policies"));
+    private static final PolicyResult WITHIN_LIMITS = new PolicyResult(
+            PolicyDecision.ALLOWED, DecisionReason.of("the permissions boundary and session policies"));
 
     public EffectivePermissions {
         limits = List.copyOf(limits);

@@ -9,7 +9,7 @@ public record Policy(List<Statement> statements) {
 
     /** Allows everything. */
     public static final Policy ALL = new Policy(List.of(new Statement(
-            Reason.of("the root user of the account"),
+            DecisionReason.of("the root user of the account"),
             Effect.ALLOW,
             PrincipalPatterns.ALL,
             ActionPatterns.of(false, List.of("*")),

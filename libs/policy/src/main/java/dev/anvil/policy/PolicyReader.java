@@ -65,7 +65,7 @@ final class PolicyReader {
                 throw new MalformedPolicyException("Statement IDs (SID) in a single policy must be unique.");
             }
             String label = "statement " + (statements.size() + 1) + (sid.isEmpty() ? "" : " (" + sid + ")");
-            statements.add(statement(new Reason(kind, name, label + " of " + kind.describe(name)), statement));
+            statements.add(statement(new DecisionReason(kind, name, label + " of " + kind.describe(name)), statement));
         }
         if (statements.isEmpty()) {
             throw new MalformedPolicyException("Missing required field Statement");
@@ -85,7 +85,7 @@ final class PolicyReader {
         throw new MalformedPolicyException("Policies must be valid JSON and the first byte must be '{'");
     }
 
-    private Statement statement(Reason reason, JsonNode node) throws MalformedPolicyException {
+    private Statement statement(DecisionReason reason, JsonNode node) throws MalformedPolicyException {
         if (!node.isObject()) {
             throw new MalformedPolicyException("A statement must be an object");
         }

@@ -8,7 +8,7 @@ import java.util.List;
  * @param reason names the statement and its policy in explanations
  */
 record Statement(
-        Reason reason,
+        DecisionReason reason,
         Effect effect,
         PrincipalPatterns principals,
         ActionPatterns actions,

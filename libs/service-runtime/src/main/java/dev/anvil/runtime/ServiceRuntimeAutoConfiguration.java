@@ -12,7 +12,7 @@ import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.failure.GrpcServerExceptionHandler;
 import dev.anvil.runtime.memory.MemoryAccountMeters;
 import dev.anvil.runtime.memory.MemoryBudget;
-import dev.anvil.runtime.meter.CallTimer;
+import dev.anvil.runtime.request.CallTimer;
 import dev.anvil.runtime.request.RequestIdServerInterceptor;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;

@@ -6,8 +6,8 @@ import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.gossip.Gossip;
 import dev.anvil.libp2p.gossip.GossipMetric;
 import dev.anvil.libp2p.gossip.GossipSettings;
+import dev.anvil.libp2p.gossip.MessageValidator;
 import dev.anvil.libp2p.gossip.Topic;
-import dev.anvil.libp2p.gossip.Validator;
 import dev.anvil.libp2p.host.DialException;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.host.HostSettings;
@@ -241,7 +241,7 @@ class ClusterGossipIT {
         open.add(stranger);
         Gossip loud = Gossip.startOn(stranger, GossipSettings.DEFAULT);
         open.add(loud);
-        loud.subscribe(TOPIC, Validator.ACCEPT_ALL, _ -> overheard.incrementAndGet());
+        loud.subscribe(TOPIC, MessageValidator.ACCEPT_ALL, _ -> overheard.incrementAndGet());
         stranger.start();
         stranger.dial(target);
         for (int i = 0; i < 2_000; i++) {
@@ -266,7 +266,7 @@ class ClusterGossipIT {
         LogRateLimiter logLimiter = new LogRateLimiter(InstantSource.system());
         ClusterAdmission admission = new ClusterAdmission(host, gossip, OURS, "here", logLimiter, false, () -> {});
         host.addListener(admission);
-        gossip.subscribe(TOPIC, Validator.ACCEPT_ALL, _ -> {});
+        gossip.subscribe(TOPIC, MessageValidator.ACCEPT_ALL, _ -> {});
         host.start();
         host.dial(Multiaddr.parse(first.gossip.address()));
         MemberId self = new MemberId(host.peerId().toString());

@@ -4,7 +4,7 @@ import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.secret.EncryptedSecret;
 import dev.anvil.metadata.tenant.AccountId;
 import dev.anvil.metadata.tenant.CanonicalId;
-import dev.anvil.metadata.tenant.Tenant;
+import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
@@ -61,8 +61,8 @@ final class AppRowMapper {
                 row.getInt("retiring"));
     }
 
-    static Tenant tenant(ResultSet row) throws SQLException {
-        return new Tenant(
+    static TenantDetails tenant(ResultSet row) throws SQLException {
+        return new TenantDetails(
                 new TenantId(row.getObject("tenant_id", UUID.class)),
                 new TenantName(row.getString("tenant_name")),
                 row.getString("display_name"),

@@ -13,7 +13,7 @@ import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.metadata.identity.LastAdministratorGuard;
 import dev.anvil.metadata.secret.EncryptedSecret;
-import dev.anvil.metadata.tenant.Tenant;
+import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.metadata.tenant.Tenants;
 import dev.anvil.model.AdminRole;
@@ -102,7 +102,7 @@ public final class Apps {
         return new AppWithSecret(get(newApp.tenant(), newApp.name()), secret);
     }
 
-    private Identity user(Tenant tenant, NewApp newApp) {
+    private Identity user(TenantDetails tenant, NewApp newApp) {
         return Identity.user(
                 tenant,
                 Identity.DEFAULT_PATH,
@@ -265,7 +265,7 @@ public final class Apps {
     /** What is read before further queries, so that a lookup never needs two connections at once. */
     private record KeyRow(
             App app,
-            Tenant tenant,
+            TenantDetails tenant,
             EncryptedSecret secret,
             String uniqueId,
             String arn,
@@ -292,7 +292,7 @@ public final class Apps {
     }
 
     private static KeyRow keyRow(ResultSet row, int index) throws SQLException {
-        Tenant tenant = AppRowMapper.tenant(row);
+        TenantDetails tenant = AppRowMapper.tenant(row);
         boolean root = row.getBoolean("root");
         Timestamp validUntil = row.getTimestamp("valid_until");
         return new KeyRow(

@@ -3,7 +3,7 @@ package dev.anvil.metadata.app;
 import dev.anvil.metadata.identity.AuthorizationDetails;
 import dev.anvil.metadata.identity.ClientSecret;
 import dev.anvil.metadata.identity.RetiringSecret;
-import dev.anvil.metadata.tenant.Tenant;
+import dev.anvil.metadata.tenant.TenantDetails;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record ResolvedCredential(
         App app,
         ClientSecret secret,
-        Tenant tenant,
+        TenantDetails tenant,
         List<RetiringSecret> retiring,
         String userId,
         String arn,

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.blob;
 
-import dev.anvil.catalogue.BlobPlacement;
-import dev.anvil.catalogue.BlobStatus;
+import dev.anvil.catalogue.blob.BlobPlacement;
+import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.CatalogueStamp;

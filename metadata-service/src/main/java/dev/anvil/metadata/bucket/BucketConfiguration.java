@@ -36,6 +36,6 @@ class BucketConfiguration {
             @Global TransactionTemplate transactions,
             ChangeNotifier notifier,
             InstantSource clock) {
-        return new BucketComparison(ownRegion, jdbc, transactions, notifier, clock);
+        return new RegionalBucketReconciler(ownRegion, jdbc, transactions, notifier, clock);
     }
 }

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.bucket;
 
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.BucketSetting;
+import dev.anvil.catalogue.bucket.Versioning;
 import java.util.Map;
 import java.util.regex.Pattern;
 

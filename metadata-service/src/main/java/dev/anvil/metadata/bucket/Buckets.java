@@ -1,12 +1,12 @@
 package dev.anvil.metadata.bucket;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.NewBucket;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
+import dev.anvil.catalogue.bucket.NewBucket;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.change.ChangeNotifier;
-import dev.anvil.metadata.quota.QuotaChange;
+import dev.anvil.metadata.tenant.QuotaChange;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;

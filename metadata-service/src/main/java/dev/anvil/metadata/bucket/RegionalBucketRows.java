@@ -1,6 +1,6 @@
 package dev.anvil.metadata.bucket;
 
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;

@@ -28,12 +28,12 @@ final class PostgresListener implements SmartLifecycle {
     private static final Duration RECONNECT_DELAY = Duration.ofMillis(500);
 
     private final UnpooledConnectionFactory connections;
-    private final ChangeHub hub;
+    private final ChangeBroadcaster hub;
     private volatile @Nullable Connection current;
     private volatile boolean running;
     private volatile boolean broken;
 
-    PostgresListener(@Global UnpooledConnectionFactory connections, ChangeHub hub) {
+    PostgresListener(@Global UnpooledConnectionFactory connections, ChangeBroadcaster hub) {
         this.connections = connections;
         this.hub = hub;
     }

@@ -1,8 +1,8 @@
 package dev.anvil.metadata.database;
 
+import dev.anvil.runtime.log.StartupWaitLog;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.PostgresUrl;
-import dev.anvil.runtime.start.StartupWaitLog;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.InstantSource;

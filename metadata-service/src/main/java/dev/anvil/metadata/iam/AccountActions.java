@@ -25,7 +25,7 @@ final class AccountActions {
     private final IdentityPolicyActions identityPolicyActions;
     private final ManagedPolicyRows managedPolicyRows;
     private final ManagedPolicyActions managedPolicyActions;
-    private final IdentityProviderRows providers;
+    private final OidcProviderRows providers;
     private final JdbcClient jdbc;
 
     AccountActions(
@@ -35,7 +35,7 @@ final class AccountActions {
             IdentityPolicyActions identityPolicyActions,
             ManagedPolicyRows managedPolicyRows,
             ManagedPolicyActions managedPolicyActions,
-            IdentityProviderRows providers,
+            OidcProviderRows providers,
             JdbcClient jdbc) {
         this.identities = identities;
         this.rows = rows;

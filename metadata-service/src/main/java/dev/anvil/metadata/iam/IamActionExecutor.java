@@ -2,7 +2,7 @@ package dev.anvil.metadata.iam;
 
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.identity.PredefinedPolicy;
-import dev.anvil.metadata.tenant.Tenant;
+import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.Tenants;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.TenantId;
@@ -64,7 +64,7 @@ public final class IamActionExecutor {
                 if (change) {
                     lock(account);
                 }
-                Tenant tenant = tenants.getById(account);
+                TenantDetails tenant = tenants.getById(account);
                 IamXmlWriter xml = new IamXmlWriter();
                 IamCall call = new IamCall(tenant, parameters, userId);
                 action.execute(call, xml);

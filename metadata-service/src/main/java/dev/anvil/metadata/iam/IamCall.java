@@ -2,7 +2,7 @@ package dev.anvil.metadata.iam;
 
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.tenant.AccountId;
-import dev.anvil.metadata.tenant.Tenant;
+import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.model.IamErrorCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param userId the id in IAM of the calling user, or empty if the caller is not a user
  * @param audited the parameters that the action has read, and values that it adds for the audit log
  */
-record IamCall(Tenant account, Map<String, String> parameters, String userId, Map<String, String> audited) {
+record IamCall(TenantDetails account, Map<String, String> parameters, String userId, Map<String, String> audited) {
     private static final int MAX_NAME = 128;
     private static final int MAX_PATH = 512;
     private static final int MAX_DESCRIPTION = 1_000;
@@ -40,7 +40,7 @@ record IamCall(Tenant account, Map<String, String> parameters, String userId, Ma
         parameters = Map.copyOf(parameters);
     }
 
-    IamCall(Tenant account, Map<String, String> parameters, String userId) {
+    IamCall(TenantDetails account, Map<String, String> parameters, String userId) {
         this(account, parameters, userId, new LinkedHashMap<>());
     }
 

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.identity;
 
 import dev.anvil.metadata.tenant.AccountId;
-import dev.anvil.metadata.tenant.Tenant;
+import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.model.AdminRole;
 import java.time.Instant;
 import java.util.UUID;
@@ -41,20 +41,20 @@ public record Identity(
 
     public record Role(String description, String trustPolicy, int maxSessionSeconds) {}
 
-    public static Identity user(Tenant tenant, String path, String name, Instant created, User user) {
+    public static Identity user(TenantDetails tenant, String path, String name, Instant created, User user) {
         return create(tenant, IdentityKind.USER, path, name, created, user, null);
     }
 
-    public static Identity group(Tenant tenant, String path, String name, Instant created) {
+    public static Identity group(TenantDetails tenant, String path, String name, Instant created) {
         return create(tenant, IdentityKind.GROUP, path, name, created, null, null);
     }
 
-    public static Identity role(Tenant tenant, String path, String name, Instant created, Role role) {
+    public static Identity role(TenantDetails tenant, String path, String name, Instant created, Role role) {
         return create(tenant, IdentityKind.ROLE, path, name, created, null, role);
     }
 
     private static Identity create(
-            Tenant tenant,
+            TenantDetails tenant,
             IdentityKind kind,
             String path,
             String name,

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.multipart;
 
-import dev.anvil.catalogue.Part;
-import dev.anvil.catalogue.StoredChecksum;
+import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.model.Checksum;
 import java.nio.ByteBuffer;
 import java.util.List;

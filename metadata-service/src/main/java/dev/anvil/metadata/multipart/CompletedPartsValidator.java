@@ -1,7 +1,7 @@
 package dev.anvil.metadata.multipart;
 
-import dev.anvil.catalogue.CompletedPart;
-import dev.anvil.catalogue.Part;
+import dev.anvil.catalogue.multipart.CompletedPart;
+import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.model.Checksum;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.util.ArrayList;

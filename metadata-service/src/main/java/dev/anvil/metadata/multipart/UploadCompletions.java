@@ -3,11 +3,11 @@ package dev.anvil.metadata.multipart;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.catalogue.CommittedVersion;
-import dev.anvil.catalogue.Part;
-import dev.anvil.catalogue.StoredChecksum;
-import dev.anvil.catalogue.UploadCatalogue;
-import dev.anvil.catalogue.UploadCompletion;
-import dev.anvil.catalogue.UploadRef;
+import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.multipart.Part;
+import dev.anvil.catalogue.multipart.UploadCatalogue;
+import dev.anvil.catalogue.multipart.UploadCompletion;
+import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;

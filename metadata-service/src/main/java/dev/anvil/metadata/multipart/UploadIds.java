@@ -1,7 +1,7 @@
 package dev.anvil.metadata.multipart;
 
-import dev.anvil.catalogue.UploadId;
-import dev.anvil.catalogue.UploadRef;
+import dev.anvil.catalogue.listing.UploadId;
+import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.TimeOrderedUuid;

@@ -1,8 +1,8 @@
 package dev.anvil.metadata.multipart;
 
-import dev.anvil.catalogue.Part;
-import dev.anvil.catalogue.Upload;
-import dev.anvil.catalogue.UploadId;
+import dev.anvil.catalogue.listing.Upload;
+import dev.anvil.catalogue.listing.UploadId;
+import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
 import dev.anvil.model.AppId;
 import dev.anvil.model.Checksum;

@@ -1,8 +1,8 @@
 package dev.anvil.metadata.object;
 
-import dev.anvil.catalogue.ObjectAttributes;
-import dev.anvil.catalogue.StoredChecksum;
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.model.Checksum;
 import java.util.ArrayList;
 import java.util.Base64;

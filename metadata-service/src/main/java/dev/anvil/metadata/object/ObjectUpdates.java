@@ -1,10 +1,10 @@
 package dev.anvil.metadata.object;
 
-import dev.anvil.catalogue.ObjectAttributes;
 import dev.anvil.catalogue.ObjectLockChange;
-import dev.anvil.catalogue.Retention;
-import dev.anvil.catalogue.Tag;
-import dev.anvil.catalogue.VersionContent;
+import dev.anvil.catalogue.VersionFingerprint;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
@@ -39,7 +39,7 @@ public final class ObjectUpdates {
             BucketId bucket,
             ObjectKey key,
             @Nullable VersionId version,
-            @Nullable VersionContent content,
+            @Nullable VersionFingerprint content,
             List<Tag> tags) {
         Map<String, @Nullable Object> parameters = parameters(bucket, key, version, content);
         parameters.put("tags", ObjectMetadataJsonCodec.ofTags(tags));
@@ -48,7 +48,11 @@ public final class ObjectUpdates {
 
     /** Only gateways interpret access control lists. An empty text removes the list. */
     public VersionId putAcl(
-            BucketId bucket, ObjectKey key, @Nullable VersionId version, @Nullable VersionContent content, String acl) {
+            BucketId bucket,
+            ObjectKey key,
+            @Nullable VersionId version,
+            @Nullable VersionFingerprint content,
+            String acl) {
         Map<String, @Nullable Object> parameters = parameters(bucket, key, version, content);
         parameters.put("acl", acl);
         return update(bucket, key, "put_object_acl(:bucket, :key, :version, :acl, :etag, :modified)", parameters);
@@ -80,7 +84,7 @@ public final class ObjectUpdates {
             BucketId bucket,
             ObjectKey key,
             @Nullable VersionId version,
-            @Nullable VersionContent content,
+            @Nullable VersionFingerprint content,
             ObjectAttributes replica,
             boolean bypassGovernance) {
         Map<String, @Nullable Object> parameters = parameters(bucket, key, version, content);
@@ -108,7 +112,7 @@ public final class ObjectUpdates {
     }
 
     private static Map<String, @Nullable Object> parameters(
-            BucketId bucket, ObjectKey key, @Nullable VersionId version, @Nullable VersionContent content) {
+            BucketId bucket, ObjectKey key, @Nullable VersionId version, @Nullable VersionFingerprint content) {
         Map<String, @Nullable Object> parameters = new HashMap<>();
         parameters.put("bucket", bucket.value());
         parameters.put("key", key.value());

@@ -1,14 +1,14 @@
 package dev.anvil.metadata.object;
 
-import dev.anvil.catalogue.Encryption;
-import dev.anvil.catalogue.EncryptionContext;
-import dev.anvil.catalogue.KmsKeyReference;
-import dev.anvil.catalogue.ObjectAttributes;
 import dev.anvil.catalogue.OriginalVersion;
-import dev.anvil.catalogue.Retention;
-import dev.anvil.catalogue.RetentionMode;
-import dev.anvil.catalogue.SettingTimes;
-import dev.anvil.catalogue.VersionProtection;
+import dev.anvil.catalogue.attribute.AttributeChangeTimes;
+import dev.anvil.catalogue.attribute.Encryption;
+import dev.anvil.catalogue.attribute.EncryptionContext;
+import dev.anvil.catalogue.attribute.KmsKeyReference;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.attribute.RetentionMode;
+import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.TenantId;
@@ -68,7 +68,7 @@ public final class VersionProtectionCodec {
                 node.put(LOST_BLOB, lost.toString());
             }
         }
-        SettingTimes times = attributes.times();
+        AttributeChangeTimes times = attributes.times();
         put(node, TAGS_CHANGED, times.tags());
         put(node, RETENTION_CHANGED, times.retention());
         put(node, LEGAL_HOLD_CHANGED, times.legalHold());
@@ -113,12 +113,12 @@ public final class VersionProtectionCodec {
                 node.has(ENCRYPTION) ? encryption(node.path(ENCRYPTION)) : null);
     }
 
-    static SettingTimes parseTimes(@Nullable String json) {
+    static AttributeChangeTimes parseTimes(@Nullable String json) {
         if (json == null) {
-            return SettingTimes.NONE;
+            return AttributeChangeTimes.NONE;
         }
         JsonNode node = JSON.readTree(json);
-        return new SettingTimes(
+        return new AttributeChangeTimes(
                 instantOrNull(node, TAGS_CHANGED),
                 instantOrNull(node, RETENTION_CHANGED),
                 instantOrNull(node, LEGAL_HOLD_CHANGED));

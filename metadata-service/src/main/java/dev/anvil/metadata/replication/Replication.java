@@ -1,6 +1,6 @@
 package dev.anvil.metadata.replication;
 
-import dev.anvil.catalogue.ReplicationTarget;
+import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;

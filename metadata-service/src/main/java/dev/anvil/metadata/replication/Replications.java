@@ -1,8 +1,8 @@
 package dev.anvil.metadata.replication;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.ReplicationTarget;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.bucket.Buckets;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.replication;
 
-import dev.anvil.catalogue.UnreplicatedVersion;
+import dev.anvil.catalogue.queue.UnreplicatedVersion;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.LongPoll;
 import dev.anvil.metadata.database.RegionalDatabase;

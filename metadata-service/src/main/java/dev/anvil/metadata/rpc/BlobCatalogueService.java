@@ -2,8 +2,8 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
-import dev.anvil.catalogue.BlobPlacement;
-import dev.anvil.catalogue.BlobStatus;
+import dev.anvil.catalogue.blob.BlobPlacement;
+import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.peer.BlobProtoConverter;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.audit.AuditLog;

@@ -2,8 +2,8 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.NewBucket;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.peer.BucketProtoConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.Page;

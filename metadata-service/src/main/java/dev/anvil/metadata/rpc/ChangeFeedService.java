@@ -1,6 +1,6 @@
 package dev.anvil.metadata.rpc;
 
-import dev.anvil.metadata.change.ChangeHub;
+import dev.anvil.metadata.change.ChangeBroadcaster;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.v1.Change;
 import dev.anvil.metadata.v1.ChangeFeedGrpc;
@@ -12,10 +12,10 @@ import org.springframework.stereotype.Component;
 @Component
 @ConditionalOnGlobalDatabase
 final class ChangeFeedService extends ChangeFeedGrpc.ChangeFeedImplBase {
-    private final ChangeHub hub;
+    private final ChangeBroadcaster hub;
     private final ShutdownSignal shutdown;
 
-    ChangeFeedService(ChangeHub hub, ShutdownSignal shutdown) {
+    ChangeFeedService(ChangeBroadcaster hub, ShutdownSignal shutdown) {
         this.hub = hub;
         this.shutdown = shutdown;
     }

@@ -5,7 +5,7 @@ import dev.anvil.metadata.change.CacheInvalidation.CredentialChanged;
 import dev.anvil.metadata.change.CacheInvalidation.EverythingChanged;
 import dev.anvil.metadata.change.CacheInvalidation.IdentitiesChanged;
 import dev.anvil.metadata.change.CacheInvalidation.RoleChanged;
-import dev.anvil.metadata.change.ChangeHub;
+import dev.anvil.metadata.change.ChangeBroadcaster;
 import dev.anvil.metadata.change.WatcherChangeQueue;
 import dev.anvil.metadata.v1.Change;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
@@ -23,13 +23,13 @@ import java.util.concurrent.locks.ReentrantLock;
 final class ChangeStream {
     private final ReentrantLock lock = new ReentrantLock();
     private final ServerCallStreamObserver<Change> observer;
-    private final ChangeHub hub;
+    private final ChangeBroadcaster hub;
     private final ShutdownSignal shutdown;
     private final WatcherChangeQueue queue = new WatcherChangeQueue(this::send);
     private final Runnable onShutdown = this::closeForShutdown;
     private boolean closed;
 
-    ChangeStream(ServerCallStreamObserver<Change> observer, ChangeHub hub, ShutdownSignal shutdown) {
+    ChangeStream(ServerCallStreamObserver<Change> observer, ChangeBroadcaster hub, ShutdownSignal shutdown) {
         this.observer = observer;
         this.hub = hub;
         this.shutdown = shutdown;

@@ -1,10 +1,10 @@
 package dev.anvil.metadata.rpc;
 
-import dev.anvil.catalogue.ObjectEvent;
 import dev.anvil.catalogue.peer.EventProtoConverter;
+import dev.anvil.catalogue.queue.ObjectEvent;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.LongPoll;
-import dev.anvil.metadata.event.Events;
+import dev.anvil.metadata.task.UnsentEvents;
 import dev.anvil.metadata.v1.EventQueueGrpc;
 import dev.anvil.metadata.v1.LeaseEventsRequest;
 import dev.anvil.metadata.v1.LeaseEventsResponse;
@@ -20,10 +20,10 @@ import org.springframework.stereotype.Component;
 @Component
 @ConditionalOnRegionalDatabase
 final class EventQueueService extends EventQueueGrpc.EventQueueImplBase {
-    private final Events events;
+    private final UnsentEvents events;
     private final ShutdownSignal shutdown;
 
-    EventQueueService(Events events, ShutdownSignal shutdown) {
+    EventQueueService(UnsentEvents events, ShutdownSignal shutdown) {
         this.events = events;
         this.shutdown = shutdown;
     }
@@ -31,11 +31,11 @@ final class EventQueueService extends EventQueueGrpc.EventQueueImplBase {
     @Override
     public void leaseEvents(LeaseEventsRequest request, StreamObserver<LeaseEventsResponse> observer) {
         Context call = Context.current();
-        Duration wait = RequestedDuration.ofMillis(request.getWaitMillis(), Events.MAX_WAIT);
+        Duration wait = RequestedDuration.ofMillis(request.getWaitMillis(), UnsentEvents.MAX_WAIT);
         try {
             List<ObjectEvent> leased = events.lease(
-                    ClampedPageSize.of(request.getLimit(), Events.MAX_LEASES),
-                    RequestedDuration.ofSeconds(request.getLeaseSeconds(), Events.MAX_LEASE),
+                    ClampedPageSize.of(request.getLimit(), UnsentEvents.MAX_LEASES),
+                    RequestedDuration.ofSeconds(request.getLeaseSeconds(), UnsentEvents.MAX_LEASE),
                     new LongPoll(wait, () -> !call.isCancelled() && !shutdown.isShuttingDown()));
             LeaseEventsResponse.Builder response = LeaseEventsResponse.newBuilder();
             leased.forEach(event -> response.addEvents(EventProtoConverter.message(event)));
@@ -50,7 +50,8 @@ final class EventQueueService extends EventQueueGrpc.EventQueueImplBase {
     public void reportEvent(ReportEventRequest request, StreamObserver<ReportEventResponse> observer) {
         if (request.hasRetrySeconds()) {
             events.retry(
-                    request.getEventId(), RequestedDuration.ofSeconds(request.getRetrySeconds(), Events.MAX_LEASE));
+                    request.getEventId(),
+                    RequestedDuration.ofSeconds(request.getRetrySeconds(), UnsentEvents.MAX_LEASE));
         } else {
             events.complete(request.getEventId());
         }

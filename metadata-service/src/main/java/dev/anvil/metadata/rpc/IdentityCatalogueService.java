@@ -7,13 +7,13 @@ import dev.anvil.metadata.app.Apps;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.iam.IamActionExecutor;
 import dev.anvil.metadata.iam.IamResult;
-import dev.anvil.metadata.iam.IdentityProviderRows;
+import dev.anvil.metadata.iam.OidcProviderRows;
 import dev.anvil.metadata.identity.AuthorizationDetails;
 import dev.anvil.metadata.identity.AuthorizationLookup;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.metadata.identity.IdentityRows;
-import dev.anvil.metadata.tenant.Tenant;
+import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.Tenants;
 import dev.anvil.metadata.v1.IamRequest;
 import dev.anvil.metadata.v1.IamResponse;
@@ -41,7 +41,7 @@ final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatal
     private final IamActionExecutor actions;
     private final IdentityRows identities;
     private final AuthorizationLookup authorizationLookup;
-    private final IdentityProviderRows providers;
+    private final OidcProviderRows providers;
     private final Tenants tenants;
     private final Apps apps;
 
@@ -49,7 +49,7 @@ final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatal
             IamActionExecutor actions,
             IdentityRows identities,
             AuthorizationLookup authorizationLookup,
-            IdentityProviderRows providers,
+            OidcProviderRows providers,
             Tenants tenants,
             Apps apps) {
         this.actions = actions;
@@ -89,7 +89,7 @@ final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatal
     }
 
     private Role toProto(Identity identity) {
-        Tenant tenant = tenants.getById(new TenantId(identity.tenantId()));
+        TenantDetails tenant = tenants.getById(new TenantId(identity.tenantId()));
         AuthorizationDetails authorization = authorizationLookup.find(identity.identityId());
         Identity.Role role = Optional.ofNullable(identity.role()).orElseThrow();
         return Role.newBuilder()
@@ -113,7 +113,7 @@ final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatal
             case NAME_NOT_SET -> throw ServiceFailure.invalid("give the name of the user, group or role");
         };
         String name = request.getUserName() + request.getGroupName() + request.getRoleName();
-        Tenant tenant = tenants.getById(read(request.getTenantId(), TenantId::parse));
+        TenantDetails tenant = tenants.getById(read(request.getTenantId(), TenantId::parse));
         Identity identity = identities
                 .find(tenant.id().value(), kind, PostgresTextValidator.of("the name", name))
                 .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the " + kind.lowerCaseName() + " does not exist"));

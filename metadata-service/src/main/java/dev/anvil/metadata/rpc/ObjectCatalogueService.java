@@ -3,9 +3,9 @@ package dev.anvil.metadata.rpc;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.catalogue.ObjectPartPage;
-import dev.anvil.catalogue.PageLimit;
-import dev.anvil.catalogue.Tag;
-import dev.anvil.catalogue.VersionContent;
+import dev.anvil.catalogue.VersionFingerprint;
+import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.catalogue.listing.PageLimit;
 import dev.anvil.catalogue.peer.AttributeProtoConverter;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.peer.ListingProtoConverter;
@@ -138,7 +138,7 @@ final class ObjectCatalogueService extends ObjectCatalogueGrpc.ObjectCatalogueIm
         BucketId bucket = read(request.getBucketId(), IdBytesConverter::bucket);
         ObjectKey key = read(request.getKey(), ObjectKey::new);
         VersionId version = request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null;
-        VersionContent content =
+        VersionFingerprint content =
                 request.hasContent() ? read(request.getContent(), ObjectProtoConverter::content) : null;
         VersionId changed;
         if (request.hasReplica()) {

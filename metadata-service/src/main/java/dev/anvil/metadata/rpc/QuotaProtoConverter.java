@@ -1,6 +1,6 @@
 package dev.anvil.metadata.rpc;
 
-import dev.anvil.metadata.quota.QuotaChange;
+import dev.anvil.metadata.tenant.QuotaChange;
 
 /** Reads changes of quotas from protobuf messages. */
 final class QuotaProtoConverter {

@@ -4,7 +4,7 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
-import dev.anvil.metadata.traffic.TrafficSamples;
+import dev.anvil.metadata.usage.TrafficSamples;
 import dev.anvil.metadata.v1.GetTrafficRequest;
 import dev.anvil.metadata.v1.GetTrafficResponse;
 import dev.anvil.metadata.v1.RecentTrafficGrpc.RecentTrafficImplBase;

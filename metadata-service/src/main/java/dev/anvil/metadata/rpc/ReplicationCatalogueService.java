@@ -2,11 +2,11 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
-import dev.anvil.catalogue.ReplicationTarget;
-import dev.anvil.catalogue.UnreplicatedVersion;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.catalogue.peer.ReplicationProtoConverter;
+import dev.anvil.catalogue.queue.ReplicationTarget;
+import dev.anvil.catalogue.queue.UnreplicatedVersion;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;

@@ -2,8 +2,8 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
-import dev.anvil.catalogue.Task;
 import dev.anvil.catalogue.peer.TaskProtoConverter;
+import dev.anvil.catalogue.queue.Task;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;

@@ -8,8 +8,8 @@ import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.tenant.AccountId;
-import dev.anvil.metadata.tenant.Tenant;
 import dev.anvil.metadata.tenant.TenantChange;
+import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.metadata.tenant.Tenants;
 import dev.anvil.metadata.v1.CreateTenantRequest;
@@ -39,7 +39,7 @@ final class TenantCatalogueService extends TenantCatalogueGrpc.TenantCatalogueIm
 
     @Override
     public void createTenant(CreateTenantRequest request, StreamObserver<dev.anvil.metadata.v1.Tenant> observer) {
-        Tenant tenant = audit.change(
+        TenantDetails tenant = audit.change(
                 "tenant.create",
                 request.getName(),
                 "",
@@ -58,7 +58,7 @@ final class TenantCatalogueService extends TenantCatalogueGrpc.TenantCatalogueIm
 
     @Override
     public void listTenants(ListTenantsRequest request, StreamObserver<ListTenantsResponse> observer) {
-        Page<Tenant> page = tenants.list(
+        Page<TenantDetails> page = tenants.list(
                 PostgresTextValidator.of("the marker", request.getAfter()),
                 ClampedPageSize.of(request.getLimit(), Tenants.MAX_PAGE));
         ListTenantsResponse.Builder response = ListTenantsResponse.newBuilder().setMore(page.more());
@@ -86,7 +86,7 @@ final class TenantCatalogueService extends TenantCatalogueGrpc.TenantCatalogueIm
                 request.hasDisplayName() ? request.getDisplayName() : null,
                 request.hasEmail() ? request.getEmail() : null,
                 read(request.getQuota(), QuotaProtoConverter::change));
-        Tenant tenant = audit.change(
+        TenantDetails tenant = audit.change(
                 "tenant.update",
                 request.getName(),
                 changed -> "display name '" + changed.displayName() + "', email '" + changed.email() + "', quota: "
@@ -97,7 +97,7 @@ final class TenantCatalogueService extends TenantCatalogueGrpc.TenantCatalogueIm
 
     @Override
     public void findTenants(FindTenantsRequest request, StreamObserver<ListTenantsResponse> observer) {
-        List<Tenant> found = switch (request.getByCase()) {
+        List<TenantDetails> found = switch (request.getByCase()) {
             case CANONICAL_ID ->
                 tenants
                         .findByCanonicalId(PostgresTextValidator.of("the canonical id", request.getCanonicalId()))
@@ -112,7 +112,7 @@ final class TenantCatalogueService extends TenantCatalogueGrpc.TenantCatalogueIm
         UnaryResponseSender.send(observer, response.build());
     }
 
-    static dev.anvil.metadata.v1.Tenant toProto(Tenant tenant) {
+    static dev.anvil.metadata.v1.Tenant toProto(TenantDetails tenant) {
         return dev.anvil.metadata.v1.Tenant.newBuilder()
                 .setTenantId(tenant.id().toString())
                 .setName(tenant.name().value())

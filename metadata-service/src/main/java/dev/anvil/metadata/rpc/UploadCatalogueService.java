@@ -3,7 +3,7 @@ package dev.anvil.metadata.rpc;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import com.google.protobuf.ByteString;
-import dev.anvil.catalogue.UploadRef;
+import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.catalogue.peer.ObjectProtoConverter;
 import dev.anvil.catalogue.peer.UploadProtoConverter;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;

@@ -1,13 +1,12 @@
 package dev.anvil.metadata.tenant;
 
-import dev.anvil.metadata.quota.QuotaChange;
 import org.jspecify.annotations.Nullable;
 
 /** A change of a tenant. Null leaves a property unchanged. */
 public record TenantChange(
         @Nullable String displayName, @Nullable String email, QuotaChange quota) {
-    Tenant applyTo(Tenant tenant) {
-        return new Tenant(
+    TenantDetails applyTo(TenantDetails tenant) {
+        return new TenantDetails(
                 tenant.id(),
                 tenant.name(),
                 displayName == null ? tenant.displayName() : displayName,

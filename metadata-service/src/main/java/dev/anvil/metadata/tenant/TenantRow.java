@@ -19,7 +19,7 @@ record TenantRow(
         Instant created,
         @Nullable Long quotaBytes,
         @Nullable Long quotaObjects) {
-    static TenantRow of(Tenant tenant) {
+    static TenantRow of(TenantDetails tenant) {
         return new TenantRow(
                 tenant.id().value(),
                 tenant.name().value(),
@@ -32,8 +32,8 @@ record TenantRow(
                 tenant.quota().objects());
     }
 
-    Tenant toTenant() {
-        return new Tenant(
+    TenantDetails toTenant() {
+        return new TenantDetails(
                 new TenantId(tenantId),
                 new TenantName(name),
                 displayName,

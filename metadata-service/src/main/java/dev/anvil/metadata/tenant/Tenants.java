@@ -50,14 +50,14 @@ public final class Tenants {
     }
 
     /** If there is no display name, the tenant's name is shown. */
-    public Tenant create(TenantName name, String displayName, String email) {
+    public TenantDetails create(TenantName name, String displayName, String email) {
         return create(name, displayName, email, AccountId.create());
     }
 
-    public Tenant create(TenantName name, String displayName, String email, AccountId accountId) {
-        Tenant tenant = read(
+    public TenantDetails create(TenantName name, String displayName, String email, AccountId accountId) {
+        TenantDetails tenant = read(
                 displayName.isBlank() ? name.value() : displayName,
-                nonBlankDisplayName -> new Tenant(
+                nonBlankDisplayName -> new TenantDetails(
                         TenantId.create(),
                         name,
                         nonBlankDisplayName,
@@ -76,16 +76,16 @@ public final class Tenants {
         return tenant;
     }
 
-    public Tenant get(TenantName name) {
+    public TenantDetails get(TenantName name) {
         return rows.findByName(name.value()).map(TenantRow::toTenant).orElseThrow(() -> unknown(name));
     }
 
-    public Optional<Tenant> findByCanonicalId(String canonicalId) {
+    public Optional<TenantDetails> findByCanonicalId(String canonicalId) {
         return rows.findByCanonicalId(canonicalId).map(TenantRow::toTenant);
     }
 
     /** Returns at most two, which is enough to tell whether the address is unique. */
-    public List<Tenant> findByEmail(String email) {
+    public List<TenantDetails> findByEmail(String email) {
         return email.isBlank()
                 ? List.of()
                 : rows.findByEmailIgnoreCase(email, Limit.of(2)).stream()
@@ -93,23 +93,23 @@ public final class Tenants {
                         .toList();
     }
 
-    public Page<Tenant> list(String after, int limit) {
+    public Page<TenantDetails> list(String after, int limit) {
         return Page.of(rows.findByNameGreaterThanOrderByName(after, Limit.of(limit + 1)), limit, TenantRow::toTenant);
     }
 
-    public Tenant getById(TenantId id) {
+    public TenantDetails getById(TenantId id) {
         return rows.findByTenantId(id.value())
                 .map(TenantRow::toTenant)
                 .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("unknown tenant " + id));
     }
 
-    public Tenant update(TenantName name, TenantChange change) {
+    public TenantDetails update(TenantName name, TenantChange change) {
         return transactions.execute(_ -> {
             jdbc.sql("select 1 from tenant where name = ? for no key update")
                     .param(name.value())
                     .query(Integer.class)
                     .list();
-            Tenant changed = read(get(name), change::applyTo);
+            TenantDetails changed = read(get(name), change::applyTo);
             jdbc.sql("""
                             update tenant set display_name = :display, email = :email, quota_bytes = :bytes::bigint,
                                 quota_objects = :objects::bigint

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.usage;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.metadata.bucket.Buckets;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;

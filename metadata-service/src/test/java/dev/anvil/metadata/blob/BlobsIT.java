@@ -5,10 +5,10 @@ import static dev.anvil.metadata.RegionalCatalogue.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.catalogue.BlobStatus;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.StoredContent;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.upkeep.Upkeep;
 import dev.anvil.model.BlobId;

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.blob;
 
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.BlobSimulation.DisabledRule;
 import dev.anvil.model.BlobId;

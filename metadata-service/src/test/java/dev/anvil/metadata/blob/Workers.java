@@ -1,6 +1,6 @@
 package dev.anvil.metadata.blob;
 
-import dev.anvil.catalogue.BlobStatus;
+import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.BlobSimulation.Step;
 import dev.anvil.model.BlobId;

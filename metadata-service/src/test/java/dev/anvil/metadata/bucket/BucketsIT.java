@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.NewBucket;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.NewBucket;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.change.ChangeNotifier;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;

@@ -2,7 +2,7 @@ package dev.anvil.metadata.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.history.KeyHistory.Step;
 import dev.anvil.metadata.history.Keys.Change;
 import dev.anvil.metadata.history.Keys.Place;

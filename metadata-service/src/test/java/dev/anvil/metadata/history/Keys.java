@@ -1,6 +1,6 @@
 package dev.anvil.metadata.history;
 
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Versioning;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -2,14 +2,14 @@ package dev.anvil.metadata.listing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.CommonPrefix;
-import dev.anvil.catalogue.ListEntry;
-import dev.anvil.catalogue.ListQuery;
-import dev.anvil.catalogue.ObjectPage;
-import dev.anvil.catalogue.ObjectSummary;
-import dev.anvil.catalogue.VersionPage;
-import dev.anvil.catalogue.VersionQuery;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.catalogue.listing.CommonPrefix;
+import dev.anvil.catalogue.listing.ListEntry;
+import dev.anvil.catalogue.listing.ListQuery;
+import dev.anvil.catalogue.listing.ObjectPage;
+import dev.anvil.catalogue.listing.ObjectSummary;
+import dev.anvil.catalogue.listing.VersionPage;
+import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
 import java.util.ArrayList;

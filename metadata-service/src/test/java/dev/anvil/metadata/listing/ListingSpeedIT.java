@@ -1,8 +1,8 @@
 package dev.anvil.metadata.listing;
 
-import dev.anvil.catalogue.ListQuery;
-import dev.anvil.catalogue.VersionQuery;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.catalogue.listing.ListQuery;
+import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
 import java.util.Arrays;

@@ -2,8 +2,8 @@ package dev.anvil.metadata.multipart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.Part;
-import dev.anvil.catalogue.StoredChecksum;
+import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ETag;
 import java.nio.ByteBuffer;

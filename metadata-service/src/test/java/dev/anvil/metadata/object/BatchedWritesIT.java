@@ -8,7 +8,7 @@ import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.catalogue.ResolvedVersion;
-import dev.anvil.catalogue.VersionContent;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.VersionFingerprint;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
@@ -55,13 +55,13 @@ class ObjectAclsIT {
     void overwrittenVersionIsRefused() {
         BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
         CATALOGUE.commits.commit(commit(bucket, "key", 10));
-        VersionContent authorized = CATALOGUE.get(bucket, "key").content();
-        VersionContent inMilliseconds =
-                new VersionContent(authorized.etag(), authorized.modified().truncatedTo(ChronoUnit.MILLIS));
+        VersionFingerprint authorized = CATALOGUE.get(bucket, "key").content();
+        VersionFingerprint inMilliseconds =
+                new VersionFingerprint(authorized.etag(), authorized.modified().truncatedTo(ChronoUnit.MILLIS));
         assertThat(UPDATES.putAcl(bucket, KEY, VersionId.NULL, inMilliseconds, "{\"mine\":1}"))
                 .isEqualTo(VersionId.NULL);
-        VersionContent earlier =
-                new VersionContent(authorized.etag(), inMilliseconds.modified().minusMillis(1));
+        VersionFingerprint earlier = new VersionFingerprint(
+                authorized.etag(), inMilliseconds.modified().minusMillis(1));
         assertThatThrownBy(() -> UPDATES.putAcl(bucket, KEY, VersionId.NULL, earlier, "{}"))
                 .isInstanceOfSatisfying(
                         ServiceFailure.class, e -> assertThat(e.reason()).isEqualTo("CONFLICT"));

@@ -7,7 +7,7 @@ import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionResult;
 import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;

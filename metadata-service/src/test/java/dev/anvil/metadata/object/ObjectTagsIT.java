@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Tag;
-import dev.anvil.catalogue.VersionContent;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.VersionFingerprint;
+import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
@@ -72,7 +72,8 @@ class ObjectTagsIT {
     void overwrittenVersionIsRefused() {
         BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
         CATALOGUE.commits.commit(commit(bucket, "key", 10));
-        VersionContent other = new VersionContent(CATALOGUE.get(bucket, "key").etag(), Instant.EPOCH);
+        VersionFingerprint other =
+                new VersionFingerprint(CATALOGUE.get(bucket, "key").etag(), Instant.EPOCH);
         assertThatThrownBy(() -> UPDATES.putTags(bucket, KEY, VersionId.NULL, other, List.of(new Tag("a", "b"))))
                 .isInstanceOfSatisfying(
                         ServiceFailure.class,

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.object;
 
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
 import java.util.ArrayList;

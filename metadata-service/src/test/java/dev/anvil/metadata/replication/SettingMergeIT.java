@@ -3,17 +3,17 @@ package dev.anvil.metadata.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.catalogue.ObjectAttributes;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange.LegalHoldChange;
 import dev.anvil.catalogue.ObjectLockChange.RetentionChange;
 import dev.anvil.catalogue.OriginalVersion;
-import dev.anvil.catalogue.Retention;
-import dev.anvil.catalogue.RetentionMode;
-import dev.anvil.catalogue.SettingTimes;
-import dev.anvil.catalogue.Tag;
-import dev.anvil.catalogue.VersionProtection;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.attribute.AttributeChangeTimes;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.attribute.RetentionMode;
+import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.catalogue.attribute.VersionProtection;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
@@ -105,7 +105,8 @@ final class SettingMergeIT {
                                 site,
                                 ObjectAttributes.NONE
                                         .with(new VersionProtection(null, random.nextBoolean(), null))
-                                        .with(new SettingTimes(now, now, now.plusSeconds(3600 + random.nextInt(3))))),
+                                        .with(new AttributeChangeTimes(
+                                                now, now, now.plusSeconds(3600 + random.nextInt(3))))),
                         version);
         }
     }
@@ -218,7 +219,7 @@ final class SettingMergeIT {
     private static ObjectAttributes retained(@Nullable Retention retention, @Nullable Instant changed) {
         return ObjectAttributes.NONE
                 .with(new VersionProtection(retention, null, null))
-                .with(new SettingTimes(null, changed, null));
+                .with(new AttributeChangeTimes(null, changed, null));
     }
 
     private void store(BucketId site, VersionId version, ObjectAttributes attributes) {

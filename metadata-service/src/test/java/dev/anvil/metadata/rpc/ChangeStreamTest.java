@@ -2,7 +2,7 @@ package dev.anvil.metadata.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.metadata.change.ChangeHub;
+import dev.anvil.metadata.change.ChangeBroadcaster;
 import dev.anvil.metadata.v1.Change;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -62,7 +62,7 @@ class ChangeStreamTest {
     @Test
     void callEndsIfAChangeCannotBeSent() {
         BrokenCall call = new BrokenCall();
-        new ChangeStream(call, new ChangeHub(), new ShutdownSignal()).open();
+        new ChangeStream(call, new ChangeBroadcaster(), new ShutdownSignal()).open();
         assertThat(call.ends).as("the watcher learns that it misses changes").containsExactly(Status.Code.INTERNAL);
     }
 }

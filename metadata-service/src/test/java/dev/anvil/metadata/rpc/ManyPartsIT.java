@@ -3,7 +3,7 @@ package dev.anvil.metadata.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.ResolvedVersion;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.peer.ObjectProtoConverter;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.v1.ObjectVersion;

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.rpc;
 
 import com.google.protobuf.ByteString;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.history.Keys;
 import dev.anvil.metadata.history.Unanswered;
 import dev.anvil.metadata.v1.BlobLayout;

@@ -2,7 +2,7 @@ package dev.anvil.metadata.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.Task;
+import dev.anvil.catalogue.queue.Task;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.ServedDatabase;
 import dev.anvil.model.RegionName;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.anvil.catalogue.Task;
+import dev.anvil.catalogue.queue.Task;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.model.RegionName;

@@ -3,7 +3,7 @@ package dev.anvil.metadata.upkeep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;

@@ -13,7 +13,7 @@ import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.FileSize;
 import dev.anvil.runtime.log.LogLevel;
-import dev.anvil.runtime.start.StartupWaitLog;
+import dev.anvil.runtime.log.StartupWaitLog;
 import dev.anvil.standalone.setting.LogFormat;
 import java.nio.file.Path;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.anvil.standalone.peer;
 
-import dev.anvil.client.ClusterView;
+import dev.anvil.client.ClusterInfo;
 import dev.anvil.membership.v1.GetViewRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.membership.v1.MembershipServiceGrpc.MembershipServiceBlockingStub;
@@ -17,8 +17,8 @@ public final class MembershipClient implements AutoCloseable {
         this.stub = MembershipServiceGrpc.newBlockingStub(channel);
     }
 
-    public ClusterView get() {
-        return ClusterView.of(stub.getView(GetViewRequest.getDefaultInstance()));
+    public ClusterInfo get() {
+        return ClusterInfo.of(stub.getView(GetViewRequest.getDefaultInstance()));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.anvil.standalone.postgres;
 
-import dev.anvil.storage.engine.FileAllocator;
+import dev.anvil.storage.engine.disk.FileAllocator;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.anvil.standalone.service;
 
 import dev.anvil.client.ClientFailure;
 import dev.anvil.gateway.GatewayApplication;
-import dev.anvil.gateway.http.ReadinessCheck;
+import dev.anvil.gateway.http.ReadinessCondition;
 import dev.anvil.gateway.http.oneport.NodePort;
 import dev.anvil.gc.GcWorkerApplication;
 import dev.anvil.membership.MembershipApplication;
@@ -249,7 +249,7 @@ public final class Services implements AutoCloseable {
         RunningService.register(
                 context, "serviceLabel", ServiceLabelMeterFilter.class, () -> new ServiceLabelMeterFilter(name));
         if (name.equals(GATEWAY)) {
-            RunningService.register(context, "firstStart", ReadinessCheck.class, () -> this::firstStartProblem);
+            RunningService.register(context, "firstStart", ReadinessCondition.class, () -> this::firstStartProblem);
         }
         settings.nodeAddress().ifPresent(address -> registerNetwork(name, context, address));
         if (roleOf(name) == settings.roles().managementService()) {

@@ -1,5 +1,9 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.disk.Disk;
+import dev.anvil.storage.engine.disk.DiskFullException;
+import dev.anvil.storage.engine.segment.RecordHeader;
+import dev.anvil.storage.engine.segment.RecordLocation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

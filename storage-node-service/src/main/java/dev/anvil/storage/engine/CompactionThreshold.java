@@ -1,5 +1,8 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.disk.Disk;
+import dev.anvil.storage.engine.disk.SharedSpace;
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 
 /**

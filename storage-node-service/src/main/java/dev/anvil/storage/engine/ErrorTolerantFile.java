@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.disk.ReadableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,8 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.disk.Disk;
+import dev.anvil.storage.engine.disk.DriveProbe;
+import dev.anvil.storage.engine.disk.WriteLostException;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;

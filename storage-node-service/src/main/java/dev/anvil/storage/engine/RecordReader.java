@@ -2,6 +2,13 @@ package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
+import dev.anvil.storage.engine.segment.ReadBufferAllocator;
+import dev.anvil.storage.engine.segment.RecordHeader;
+import dev.anvil.storage.engine.segment.RecordLocation;
+import dev.anvil.storage.engine.segment.Segment;
+import dev.anvil.storage.engine.segment.SegmentEntry;
+import dev.anvil.storage.engine.segment.SegmentFooter;
+import dev.anvil.storage.engine.segment.SegmentScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

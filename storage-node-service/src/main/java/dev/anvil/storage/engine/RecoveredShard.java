@@ -1,5 +1,8 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.segment.RecordLocation;
+import dev.anvil.storage.engine.segment.Segment;
+import dev.anvil.storage.engine.segment.SegmentEntry;
 import java.util.Arrays;
 import java.util.Optional;
 

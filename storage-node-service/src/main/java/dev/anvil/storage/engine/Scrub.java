@@ -3,6 +3,7 @@ package dev.anvil.storage.engine;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
 import dev.anvil.storage.engine.StorageFailure.ShardNotFound;
+import dev.anvil.storage.engine.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

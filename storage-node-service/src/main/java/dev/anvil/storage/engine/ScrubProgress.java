@@ -1,6 +1,8 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
+import dev.anvil.storage.engine.disk.Disk;
+import dev.anvil.storage.engine.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,15 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.DriveId;
+import dev.anvil.storage.engine.disk.Disk;
+import dev.anvil.storage.engine.disk.DiskFile;
+import dev.anvil.storage.engine.disk.ZeroFiller;
+import dev.anvil.storage.engine.segment.RecordHeader;
+import dev.anvil.storage.engine.segment.RecordLocation;
+import dev.anvil.storage.engine.segment.RecordType;
+import dev.anvil.storage.engine.segment.Segment;
+import dev.anvil.storage.engine.segment.SegmentEntry;
+import dev.anvil.storage.engine.segment.SegmentFooter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;

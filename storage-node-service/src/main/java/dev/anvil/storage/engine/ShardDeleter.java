@@ -1,6 +1,10 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
+import dev.anvil.storage.engine.segment.RecordHeader;
+import dev.anvil.storage.engine.segment.RecordLocation;
+import dev.anvil.storage.engine.segment.RecordType;
+import dev.anvil.storage.engine.segment.Segment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

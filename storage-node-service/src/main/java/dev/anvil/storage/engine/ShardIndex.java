@@ -1,6 +1,7 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
+import dev.anvil.storage.engine.segment.RecordLocation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -3,6 +3,11 @@ package dev.anvil.storage.engine;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.ShardNotFound;
 import dev.anvil.storage.engine.StorageFailure.ShardRefused;
+import dev.anvil.storage.engine.segment.ReadBufferAllocator;
+import dev.anvil.storage.engine.segment.RecordHeader;
+import dev.anvil.storage.engine.segment.RecordLocation;
+import dev.anvil.storage.engine.segment.RecordType;
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 
 /** Reads the units of sealed shards. Needs no lock. */

@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.segment.RecordLocation;
 import java.util.function.LongConsumer;
 
 /**

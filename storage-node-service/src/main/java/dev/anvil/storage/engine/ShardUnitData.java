@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.segment.RecordHeader;
 import java.nio.ByteBuffer;
 
 /**

@@ -1,5 +1,9 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.disk.Disk;
+import dev.anvil.storage.engine.disk.DiskFile;
+import dev.anvil.storage.engine.disk.DiskFullException;
+import dev.anvil.storage.engine.disk.ZeroFiller;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -1,6 +1,7 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
+import dev.anvil.storage.engine.segment.RecordLocation;
 
 /** The reasons why a drive cannot do what was requested. A sealed hierarchy, so that callers can switch over it. */
 public abstract sealed class StorageFailure extends RuntimeException {

@@ -1,6 +1,9 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
+import dev.anvil.storage.engine.disk.Disk;
+import dev.anvil.storage.engine.disk.DiskFile;
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;

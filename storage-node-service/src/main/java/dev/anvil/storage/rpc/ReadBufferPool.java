@@ -1,7 +1,7 @@
 package dev.anvil.storage.rpc;
 
 import dev.anvil.runtime.memory.MemoryAccount;
-import dev.anvil.storage.engine.ReadBufferAllocator;
+import dev.anvil.storage.engine.segment.ReadBufferAllocator;
 import java.lang.ref.Cleaner;
 import java.nio.ByteBuffer;
 import java.util.Queue;

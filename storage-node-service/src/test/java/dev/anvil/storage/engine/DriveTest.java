@@ -19,6 +19,8 @@ import dev.anvil.storage.engine.StorageFailure.ShardNotFound;
 import dev.anvil.storage.engine.StorageFailure.ShardNotOpen;
 import dev.anvil.storage.engine.StorageFailure.ShardRefused;
 import dev.anvil.storage.engine.StorageFailure.UnitCorrupt;
+import dev.anvil.storage.engine.segment.RecordHeader;
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

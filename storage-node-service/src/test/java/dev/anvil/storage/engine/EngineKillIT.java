@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
+import dev.anvil.storage.engine.disk.FolderDisk;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

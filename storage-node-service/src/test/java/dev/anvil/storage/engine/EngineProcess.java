@@ -1,6 +1,7 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
+import dev.anvil.storage.engine.disk.FolderDisk;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

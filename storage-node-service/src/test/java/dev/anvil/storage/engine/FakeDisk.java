@@ -2,6 +2,12 @@ package dev.anvil.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.storage.engine.disk.Disk;
+import dev.anvil.storage.engine.disk.DiskFile;
+import dev.anvil.storage.engine.disk.DiskFullException;
+import dev.anvil.storage.engine.disk.ReadableFile;
+import dev.anvil.storage.engine.disk.SharedSpace;
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

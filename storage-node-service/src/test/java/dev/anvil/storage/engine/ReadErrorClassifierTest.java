@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.storage.engine.StorageFailure.DriveFailed;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
+import dev.anvil.storage.engine.segment.RecordHeader;
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -9,6 +9,7 @@ import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.storage.engine.StorageFailure.DriveFailed;
 import dev.anvil.storage.engine.StorageFailure.DriveFull;
+import dev.anvil.storage.engine.disk.FolderDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

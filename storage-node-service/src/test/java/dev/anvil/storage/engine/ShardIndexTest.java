@@ -3,6 +3,7 @@ package dev.anvil.storage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.ShardId;
+import dev.anvil.storage.engine.segment.RecordLocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -8,6 +8,8 @@ import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.storage.engine.StorageFailure.DriveFull;
+import dev.anvil.storage.engine.disk.FolderDisk;
+import dev.anvil.storage.engine.disk.SharedSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,8 @@ package dev.anvil.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.storage.engine.disk.DiskFile;
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;

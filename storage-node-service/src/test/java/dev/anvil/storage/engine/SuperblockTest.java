@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.model.NodeId;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
+import dev.anvil.storage.engine.disk.DiskFile;
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

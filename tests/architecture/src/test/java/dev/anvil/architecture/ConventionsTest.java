@@ -48,7 +48,6 @@ class ConventionsTest {
     private static final Map<String, String> WITHOUT_ACCOUNT = Map.ofEntries(
             Map.entry("AppRateLimiter", "two numbers for each app"),
             Map.entry("QuotaGuard", "two numbers for each bucket"),
-            Map.entry("SigningKey", "a key of 32 bytes for each secret"),
             Map.entry("PasswordAttemptLimit", "a number for each hash of a name"),
             Map.entry("TokenSignatureVerifier", "50 documents of at most 64 KiB"),
             Map.entry("Replicator", "targets that administrators define"),
@@ -86,6 +85,19 @@ class ConventionsTest {
                 .resideInAnyPackage("..util..", "..utils..", "..common..", "..misc..", "..helper..", "..impl..")
                 .because("a name says what the class or package contains")
                 .check(AnvilClasses.ALL);
+    }
+
+    @Test
+    void aNameBelongsToOneClass() {
+        Map<String, List<String>> packagesByName = AnvilClasses.ALL.stream()
+                .filter(AnvilClasses.HAND_WRITTEN)
+                .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
+                .collect(Collectors.groupingBy(
+                        JavaClass::getSimpleName, Collectors.mapping(JavaClass::getPackageName, Collectors.toList())));
+        assertThat(packagesByName.entrySet())
+                .filteredOn(name -> name.getValue().size() > 1)
+                .as("classes with the same name; a search for a name should find one concept")
+                .isEmpty();
     }
 
     @Test

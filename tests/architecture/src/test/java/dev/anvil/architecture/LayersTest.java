@@ -34,12 +34,22 @@ class LayersTest {
                 "dev.anvil.placement..",
                 "dev.anvil.blob",
                 "dev.anvil.catalogue",
+                "dev.anvil.catalogue.attribute",
+                "dev.anvil.catalogue.blob",
+                "dev.anvil.catalogue.bucket",
+                "dev.anvil.catalogue.lifecycle",
+                "dev.anvil.catalogue.listing",
+                "dev.anvil.catalogue.multipart",
+                "dev.anvil.catalogue.queue",
                 "dev.anvil.storage.engine..",
                 "dev.anvil.membership.view..",
                 "dev.anvil.membership.gossip..",
                 "dev.anvil.runtime.membership",
                 "dev.anvil.gateway.catalogue..",
-                "dev.anvil.gateway.wire..",
+                "dev.anvil.s3..",
+                "dev.anvil.signature..",
+                "dev.anvil.select..",
+                "dev.anvil.copier..",
                 "dev.anvil.gc.blob.."
             })
     void coresDoNotDependOnFrameworks(String core) {

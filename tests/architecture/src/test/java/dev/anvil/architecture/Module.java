@@ -15,10 +15,14 @@ enum Module {
     ERASURE,
     CHECKSUM,
     PLACEMENT,
+    S3,
+    SIGNATURE,
+    SELECT,
     RUNTIME,
     LIBP2P,
     BLOB,
     CATALOGUE,
+    COPIER,
     POLICY,
     CLIENT,
     METADATA,
@@ -30,23 +34,25 @@ enum Module {
     CONSOLE,
     STANDALONE;
 
-    private static final Set<Module> LIBRARIES =
-            EnumSet.of(MODEL, ERASURE, CHECKSUM, PLACEMENT, RUNTIME, BLOB, CATALOGUE, POLICY);
+    private static final Set<Module> LIBRARIES = EnumSet.of(
+            MODEL, ERASURE, CHECKSUM, PLACEMENT, RUNTIME, BLOB, CATALOGUE, POLICY, S3, SIGNATURE, SELECT, COPIER);
 
     Set<Module> permittedModules() {
         return switch (this) {
             // These modules do not depend on other modules.
-            case MODEL, NATIVECODE, LIBP2P -> EnumSet.noneOf(Module.class);
+            case MODEL, NATIVECODE, LIBP2P, S3 -> EnumSet.noneOf(Module.class);
             case ERASURE, CHECKSUM -> EnumSet.of(NATIVECODE);
             case PLACEMENT, RUNTIME, POLICY -> EnumSet.of(MODEL);
-            case CLIENT -> EnumSet.of(MODEL, PLACEMENT);
+            case SIGNATURE, SELECT -> EnumSet.of(MODEL, S3);
+            case CLIENT -> EnumSet.of(MODEL, PLACEMENT, S3);
             case BLOB -> EnumSet.of(MODEL, ERASURE, PLACEMENT, RUNTIME);
-            case CATALOGUE -> EnumSet.of(MODEL, RUNTIME);
+            case CATALOGUE -> EnumSet.of(MODEL, RUNTIME, S3);
+            case COPIER -> EnumSet.of(MODEL, RUNTIME, S3, CATALOGUE);
             // Services do not depend on each other.
             case METADATA, STORAGE, GC, GATEWAY -> LIBRARIES;
             case MEMBERSHIP -> EnumSet.of(MODEL, RUNTIME, LIBP2P);
-            case CLI -> EnumSet.of(MODEL, PLACEMENT, RUNTIME, CLIENT);
-            case CONSOLE -> EnumSet.of(MODEL, RUNTIME, CLIENT);
+            case CLI -> EnumSet.of(MODEL, PLACEMENT, RUNTIME, CLIENT, S3);
+            case CONSOLE -> EnumSet.of(MODEL, RUNTIME, CLIENT, S3);
             case STANDALONE -> EnumSet.complementOf(EnumSet.of(STANDALONE));
         };
     }
@@ -54,7 +60,8 @@ enum Module {
     /** Returns whether the module may use the contracts at all. Another rule restricts the packages. */
     boolean mayUseContracts() {
         return switch (this) {
-            case MODEL, NATIVECODE, ERASURE, CHECKSUM, PLACEMENT, LIBP2P, POLICY -> false;
+            case MODEL, NATIVECODE, ERASURE, CHECKSUM, PLACEMENT, LIBP2P, POLICY, S3, SIGNATURE, SELECT, COPIER ->
+                false;
             case RUNTIME,
                     BLOB,
                     CATALOGUE,

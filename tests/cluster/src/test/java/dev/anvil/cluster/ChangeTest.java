@@ -3,7 +3,7 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.s3.S3Operation;
-import dev.anvil.gateway.wire.Method;
+import dev.anvil.s3.http.Method;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.anvil.cluster;
 
-import dev.anvil.client.ClusterView;
+import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.Node;
+import dev.anvil.client.NodeInfo;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -136,7 +136,7 @@ final class ClusterNode implements Suite {
     }
 
     /** Returns the view of this node. */
-    ClusterView view() {
+    ClusterInfo view() {
         return server().administration().clusterView();
     }
 
@@ -160,7 +160,7 @@ final class ClusterNode implements Suite {
 
     /** Returns the number of nodes by state in the view of this node. */
     Map<String, Long> counts() {
-        return Node.counts(view().nodes());
+        return NodeInfo.counts(view().nodes());
     }
 
     @Override

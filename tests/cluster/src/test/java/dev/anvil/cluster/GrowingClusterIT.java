@@ -2,7 +2,7 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.client.Node;
+import dev.anvil.client.NodeInfo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -329,7 +329,7 @@ class GrowingClusterIT {
                         .anyMatch(seen -> node.value("ANVIL_ENDPOINT").endsWith(seen.address())));
         return node.view().nodes().stream()
                 .filter(seen -> node.value("ANVIL_ENDPOINT").endsWith(seen.address()))
-                .map(Node::nodeId)
+                .map(NodeInfo::nodeId)
                 .findFirst()
                 .orElseThrow();
     }

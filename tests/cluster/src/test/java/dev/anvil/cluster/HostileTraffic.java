@@ -3,8 +3,8 @@ package dev.anvil.cluster;
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.gossip.Gossip;
 import dev.anvil.libp2p.gossip.GossipSettings;
+import dev.anvil.libp2p.gossip.MessageValidator;
 import dev.anvil.libp2p.gossip.Topic;
-import dev.anvil.libp2p.gossip.Validator;
 import dev.anvil.libp2p.host.DialException;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.host.HostSettings;
@@ -71,7 +71,7 @@ final class HostileTraffic implements AutoCloseable {
         hosts++;
         try (host;
                 Gossip gossip = Gossip.startOn(host, GossipSettings.DEFAULT)) {
-            gossip.subscribe(TOPIC, Validator.ACCEPT_ALL, _ -> receivedMessages.incrementAndGet());
+            gossip.subscribe(TOPIC, MessageValidator.ACCEPT_ALL, _ -> receivedMessages.incrementAndGet());
             // A host that does not answer the challenge for the cluster secret is disconnected after some seconds.
             host.addStreamHandler(ADMISSION, STREAMS, (_, _, _) -> {});
             host.start();

@@ -2,7 +2,7 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.client.Node;
+import dev.anvil.client.NodeInfo;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -185,8 +185,10 @@ class SixNodesIT {
     private static Map<String, Set<String>> drives(ClusterNode node) {
         return node.view().nodes().stream()
                 .collect(Collectors.toMap(
-                        Node::nodeId,
-                        seen -> seen.drives().stream().map(Node.Drive::driveId).collect(Collectors.toSet())));
+                        NodeInfo::nodeId,
+                        seen -> seen.drives().stream()
+                                .map(NodeInfo.Drive::driveId)
+                                .collect(Collectors.toSet())));
     }
 
     private static boolean canPut(ClusterNode node, String key) {

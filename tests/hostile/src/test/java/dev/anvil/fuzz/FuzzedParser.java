@@ -1,19 +1,19 @@
 package dev.anvil.fuzz;
 
 import com.sun.management.ThreadMXBean;
-import dev.anvil.gateway.auth.signature.FuzzedSignatures;
 import dev.anvil.gateway.body.FuzzedBodies;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.grpc.FuzzedCalls;
 import dev.anvil.gateway.s3.form.FuzzedForms;
 import dev.anvil.gateway.s3.multipart.FuzzedUploads;
 import dev.anvil.gateway.s3.object.FuzzedDeletions;
-import dev.anvil.gateway.s3.select.FuzzedQueries;
 import dev.anvil.gateway.s3.settings.FuzzedSettings;
 import dev.anvil.libp2p.wire.MalformedWireException;
 import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.select.FuzzedQueries;
+import dev.anvil.signature.FuzzedSignatures;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.netty.handler.codec.DecoderException;

@@ -35,7 +35,7 @@ import org.springframework.stereotype.Controller;
  *   <li>{@code http WebsiteRequestProcessor}: another protocol on the port of S3
  *   <li>{@code query StsApi}: an API with AWS's query protocol
  *   <li>{@code grpc anvil.v1.ObjectService}: a gRPC service
- *   <li>{@code console upload.UploadController}: a class of the console that serves requests
+ *   <li>{@code console object.UploadController}: a class of the console that serves requests
  *   <li>{@code port HTTP_BIND_ADDR}: the setting of a port on which a service listens
  * </ul>
  */

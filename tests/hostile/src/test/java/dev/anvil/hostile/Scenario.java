@@ -228,9 +228,8 @@ enum Scenario {
             "console object.MetadataController",
             "console object.ObjectPageController",
             "console object.VersionController",
-            "console upload.UploadController",
-            "console settings.*",
-            "console access.*",
+            "console object.UploadController",
+            "console iam.*",
             "console admin.*");
 
     private final Attacker attacker;

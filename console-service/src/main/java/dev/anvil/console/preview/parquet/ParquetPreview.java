@@ -119,7 +119,7 @@ public final class ParquetPreview {
         int count = Math.min(MAX_COLUMNS, Math.min(chunks.size(), columns.size()));
         for (int i = 0; i < count && System.nanoTime() - startNanos < MAX_READ_NANOS; i++) {
             try {
-                values.add(FirstValues.read(file, chunks.get(i).struct(3), columns.get(i), MAX_ROWS));
+                values.add(FirstPageDecoder.read(file, chunks.get(i).struct(3), columns.get(i), MAX_ROWS));
                 names.add(columns.get(i).title());
             } catch (BufferUnderflowException
                     | IllegalArgumentException

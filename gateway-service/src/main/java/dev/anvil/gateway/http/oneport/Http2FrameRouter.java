@@ -1,7 +1,7 @@
 package dev.anvil.gateway.http.oneport;
 
-import dev.anvil.gateway.pace.GrpcCallSizeLimits;
-import dev.anvil.gateway.pace.OpenGrpcCalls;
+import dev.anvil.gateway.admission.GrpcCallSizeLimits;
+import dev.anvil.gateway.admission.OpenGrpcCalls;
 import dev.anvil.runtime.memory.MemoryAccount;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,13 +1,13 @@
 package dev.anvil.gateway.http.oneport;
 
+import dev.anvil.gateway.admission.GrpcCallSizeLimits;
+import dev.anvil.gateway.admission.GrpcMessageSizeLimiter;
+import dev.anvil.gateway.admission.MalformedGrpcMessageInterceptor;
+import dev.anvil.gateway.admission.OpenGrpcCalls;
 import dev.anvil.gateway.http.ClientAddressResolver;
 import dev.anvil.gateway.http.ClientConnectionSettings;
 import dev.anvil.gateway.http.ListenAddresses;
 import dev.anvil.gateway.http.LoopbackConnector;
-import dev.anvil.gateway.pace.GrpcCallSizeLimits;
-import dev.anvil.gateway.pace.GrpcMessageSizeLimiter;
-import dev.anvil.gateway.pace.MalformedGrpcMessageInterceptor;
-import dev.anvil.gateway.pace.OpenGrpcCalls;
 import dev.anvil.runtime.memory.MemoryBudget;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;

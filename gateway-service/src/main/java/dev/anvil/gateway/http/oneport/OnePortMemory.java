@@ -1,6 +1,6 @@
 package dev.anvil.gateway.http.oneport;
 
-import dev.anvil.gateway.pace.OpenGrpcCalls;
+import dev.anvil.gateway.admission.OpenGrpcCalls;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.http.oneport;
 
+import dev.anvil.gateway.admission.GrpcCallSizeLimits;
 import dev.anvil.gateway.http.ClientConnectionSettings;
-import dev.anvil.gateway.pace.GrpcCallSizeLimits;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
 import io.grpc.netty.InternalProtocolNegotiators;

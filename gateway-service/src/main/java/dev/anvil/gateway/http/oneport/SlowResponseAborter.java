@@ -1,7 +1,7 @@
 package dev.anvil.gateway.http.oneport;
 
-import dev.anvil.gateway.pace.MinRate;
-import dev.anvil.gateway.pace.SlowTransferDetector;
+import dev.anvil.gateway.admission.MinRate;
+import dev.anvil.gateway.admission.SlowTransferDetector;
 import io.netty.channel.EventLoop;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,15 +1,15 @@
 package dev.anvil.gateway.s3.acl;
 
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
 import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclGrant;
 import dev.anvil.gateway.acl.AclPermission;
 import dev.anvil.gateway.acl.Grantee;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.anvil.gateway.s3.acl;
 import dev.anvil.gateway.acl.Grantee;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.Optional;
 

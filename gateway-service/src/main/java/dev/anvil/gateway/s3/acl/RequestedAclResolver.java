@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3.acl;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclJsonCodec;
 import dev.anvil.gateway.acl.CannedAcl;
@@ -10,10 +10,10 @@ import dev.anvil.gateway.auth.BucketAccessControl;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.S3RequestContext;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -4,12 +4,10 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onAccount;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onNewBucket;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.NewBucket;
-import dev.anvil.catalogue.Versioning;
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
+import dev.anvil.catalogue.bucket.NewBucket;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclJsonCodec;
 import dev.anvil.gateway.auth.BucketAccessControl;
@@ -17,13 +15,11 @@ import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.BucketPage;
 import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.BucketLookup;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -34,11 +30,15 @@ import dev.anvil.gateway.s3.header.PageTokenCodec;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.gateway.s3.settings.BucketTaggingXml;
 import dev.anvil.gateway.s3.settings.RequestedOwnership;
-import dev.anvil.gateway.xml.XmlWriter;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Serves ListBuckets, CreateBucket, HeadBucket, DeleteBucket and GetBucketLocation. */
-final class BucketOperations implements HandlerSource {
+final class BucketOperations implements S3OperationProvider {
     private static final int MAX_BUCKETS = 10_000;
     private static final int MAX_DOCUMENT_BYTES = 64 * 1024;
     private static final RegionName US_EAST_1 = new RegionName("us-east-1");

@@ -1,11 +1,11 @@
 package dev.anvil.gateway.s3.cors;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.xml.XmlReader;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.catalogue.ParsedBucketSettingsCache;
 import dev.anvil.gateway.s3.S3Response.Header;
-import dev.anvil.gateway.wire.RequestHeaders;
+import dev.anvil.s3.http.RequestHeaders;
+import dev.anvil.s3.xml.XmlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

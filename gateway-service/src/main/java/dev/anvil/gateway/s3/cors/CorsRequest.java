@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3.cors;
 
-import dev.anvil.gateway.wire.RequestHeaders;
+import dev.anvil.s3.http.RequestHeaders;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

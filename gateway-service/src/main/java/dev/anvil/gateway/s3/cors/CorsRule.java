@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3.cors;
 
-import dev.anvil.catalogue.xml.XmlElement;
+import dev.anvil.s3.xml.XmlElement;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

@@ -3,20 +3,20 @@ package dev.anvil.gateway.s3.cors;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.s3.HandlerSource;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** Answers the preflight requests of browsers, which are not signed. */
-final class PreflightOperations implements HandlerSource {
+final class PreflightOperations implements S3OperationProvider {
     private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE", "HEAD");
 
     @Override

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.s3.encryption;
 
-import dev.anvil.catalogue.EncryptionContext;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.attribute.EncryptionContext;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.s3.encryption;
 
-import dev.anvil.catalogue.EncryptionContext;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.RequestHeaders;
+import dev.anvil.catalogue.attribute.EncryptionContext;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.RequestHeaders;
 import java.util.Optional;
 
 /** The headers that request SSE-S3 or SSE-KMS. */

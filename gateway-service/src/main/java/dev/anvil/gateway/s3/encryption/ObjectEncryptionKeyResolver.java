@@ -1,16 +1,16 @@
 package dev.anvil.gateway.s3.encryption;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.Encryption;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Upload;
+import dev.anvil.catalogue.attribute.Encryption;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.gateway.encryption.DataKey;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.wire.RequestHeaders;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.RequestHeaders;
 import java.util.Optional;
 
 /** Determines the encryption keys of objects from the headers of requests and the data in the catalogue. */

@@ -1,12 +1,12 @@
 package dev.anvil.gateway.s3.encryption;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.EncryptionContext;
-import dev.anvil.catalogue.KmsKeyReference;
+import dev.anvil.catalogue.attribute.EncryptionContext;
+import dev.anvil.catalogue.attribute.KmsKeyReference;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.Optional;
 
 /** The encryption that a request or a bucket specifies for new objects. */

@@ -1,10 +1,11 @@
 package dev.anvil.gateway.s3.form;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.s3.header.TagCodec;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.RequestHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,6 @@ record FormPutObjectRequest(ObjectKey key, RequestHeaders headers) {
 
     /** Forms contain tags as an XML document instead of key-value pairs. */
     private static String tags(String document) {
-        return TagCodec.encode(TagCodec.of(document.getBytes(StandardCharsets.UTF_8), TagCodec.MAX_OF_OBJECT));
+        return Tag.encode(TagCodec.of(document.getBytes(StandardCharsets.UTF_8), TagCodec.MAX_OF_OBJECT));
     }
 }

@@ -3,18 +3,18 @@ package dev.anvil.gateway.s3.form;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.auth.signature.PostPolicySignatureVerifier;
 import dev.anvil.gateway.body.BlockPool;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.body.FormFile;
 import dev.anvil.gateway.s3.AccessCheck;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.signature.PostPolicySignatureVerifier;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -26,14 +26,14 @@ import java.util.function.Supplier;
  * Serves uploads by HTML forms: reads the fields, verifies the policy and its signature, and passes the file to the
  * handler of PutObject.
  */
-final class PostObjectOperation implements HandlerSource {
-    private final PostPolicySignatureVerifier signatures;
+final class PostObjectOperation implements S3OperationProvider {
+    private final PostPolicySignatureVerifier<Caller.App> signatures;
     private final AccessCheck access;
     private final Supplier<S3OperationHandler> putHandler;
     private final BlockPool blocks;
 
     PostObjectOperation(
-            PostPolicySignatureVerifier signatures,
+            PostPolicySignatureVerifier<Caller.App> signatures,
             AccessCheck access,
             Supplier<S3OperationHandler> putHandler,
             BlockPool blocks) {
@@ -53,7 +53,8 @@ final class PostObjectOperation implements HandlerSource {
         try (BodyStream body = context.body().open()) {
             Form form = FormReader.read(body, context.header("content-type").orElse(""));
             FormPutObjectRequest put = FormPutObjectRequest.of(form);
-            Caller signer = signatures.verify(form.fields(), context.origin().region());
+            Caller signer = Caller.orAnonymous(
+                    signatures.verify(form.fields(), context.origin().region()));
             PostPolicyCondition.Length bounds = checkPolicy(form, request, put, context.received());
             FormFileInputStream file = new FormFileInputStream(form.file(), bounds);
             try (FormFile content = new FormFile(file, maxFileBytes(context, form), put.headers(), blocks)) {
@@ -63,7 +64,7 @@ final class PostObjectOperation implements HandlerSource {
                 UnreadHeaderCheck.require(context.headers());
                 S3Response stored = putHandler.get().handle(putRequest);
                 body.digests();
-                return FormAnswer.of(form, request, put.key(), stored);
+                return FormResponse.of(form, request, put.key(), stored);
             }
         }
     }

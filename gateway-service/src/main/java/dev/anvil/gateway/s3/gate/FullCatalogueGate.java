@@ -1,11 +1,11 @@
 package dev.anvil.gateway.s3.gate;
 
 import dev.anvil.gateway.catalogue.CatalogueAvailability;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.AuthorizedRequestCheck;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.EnumSet;
 import java.util.Set;
 

@@ -1,14 +1,14 @@
 package dev.anvil.gateway.s3.gate;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.AuthorizedRequestCheck;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.TenantBucketName;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 

@@ -1,40 +1,33 @@
 package dev.anvil.gateway.s3.header;
 
-import dev.anvil.catalogue.StoredChecksum;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.wire.RequestHeaders;
-import dev.anvil.gateway.xml.XmlWriter;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.Checksum.Algorithm;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.RequestHeaders;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Checksums in S3's format: Base64, followed by the number of parts for composite checksums. */
 public final class ChecksumCodec {
-    private static final String PREFIX = "x-amz-checksum-";
 
     private ChecksumCodec() {}
 
     public static S3Response addTo(S3Response response, List<StoredChecksum> checksums) {
         S3Response result = response;
         for (StoredChecksum stored : checksums) {
-            result = result.header(headerName(stored.checksum().algorithm()), text(stored));
+            result = result.header(stored.checksum().algorithm().headerName(), stored.text());
         }
         return checksums.isEmpty() ? result : result.header("x-amz-checksum-type", type(checksums.getFirst()));
     }
 
     public static void write(XmlWriter xml, List<StoredChecksum> checksums) {
-        checksums.forEach(stored -> xml.element(elementName(stored.checksum().algorithm()), text(stored)));
-    }
-
-    public static String text(StoredChecksum stored) {
-        String base64 = Base64.getEncoder().encodeToString(stored.checksum().bytes());
-        return stored.composite() && stored.parts() > 0 ? base64 + "-" + stored.parts() : base64;
+        checksums.forEach(stored -> xml.element(elementName(stored.checksum().algorithm()), stored.text()));
     }
 
     public static String type(StoredChecksum stored) {
@@ -43,10 +36,6 @@ public final class ChecksumCodec {
 
     public static String typeName(boolean composite) {
         return composite ? "COMPOSITE" : "FULL_OBJECT";
-    }
-
-    public static String headerName(Algorithm algorithm) {
-        return PREFIX + algorithm.name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the name of an element such as {@code <ChecksumSHA256>}. */
@@ -58,7 +47,7 @@ public final class ChecksumCodec {
     public static List<StoredChecksum> of(RequestHeaders headers) {
         List<StoredChecksum> found = new ArrayList<>();
         for (Algorithm algorithm : Algorithm.values()) {
-            headers.first(headerName(algorithm)).ifPresent(value -> found.add(parse(algorithm, value)));
+            headers.first(algorithm.headerName()).ifPresent(value -> found.add(parse(algorithm, value)));
         }
         return found;
     }
@@ -71,7 +60,7 @@ public final class ChecksumCodec {
             return new StoredChecksum(new Checksum(algorithm, bytes), dash >= 0, parts);
         } catch (IllegalArgumentException _) {
             throw new S3ErrorException(
-                    S3ErrorCode.BAD_DIGEST, "Value for " + headerName(algorithm) + " header is invalid.");
+                    S3ErrorCode.BAD_DIGEST, "Value for " + algorithm.headerName() + " header is invalid.");
         }
     }
 

@@ -1,13 +1,13 @@
 package dev.anvil.gateway.s3.header;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.Parameters;
-import dev.anvil.gateway.wire.PercentDecoder;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.PercentDecoder;
+import dev.anvil.s3.http.RequestHeaders;
 import org.jspecify.annotations.Nullable;
 
 /**

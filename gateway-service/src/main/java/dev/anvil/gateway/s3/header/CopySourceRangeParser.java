@@ -1,10 +1,10 @@
 package dev.anvil.gateway.s3.header;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.RequestHeaders;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,15 +1,15 @@
 package dev.anvil.gateway.s3.header;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.Tag;
+import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.lifecycle.LifecycleCalendar;
 import dev.anvil.catalogue.lifecycle.LifecycleDocumentParser;
 import dev.anvil.catalogue.lifecycle.LifecycleRules;
 import dev.anvil.gateway.catalogue.ParsedBucketSettingsCache;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.xml.UrlEncoding;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.s3.xml.UrlEncoding;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

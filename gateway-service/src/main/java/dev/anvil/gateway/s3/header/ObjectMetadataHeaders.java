@@ -1,12 +1,12 @@
 package dev.anvil.gateway.s3.header;
 
-import dev.anvil.catalogue.ObjectAttributes;
-import dev.anvil.catalogue.ObjectHeader;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.wire.EncodedHeaders;
-import dev.anvil.gateway.wire.RequestHeaders;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.EncodedHeaders;
+import dev.anvil.s3.http.RequestHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Converts the metadata of objects from request headers and to response headers. */
 public final class ObjectMetadataHeaders {
     public static final String STANDARD = "STANDARD";
-    public static final String DEFAULT_CONTENT_TYPE = "binary/octet-stream";
     private static final String META = "x-amz-meta-";
     /** S3's limit for all names and values together. */
     private static final int MAX_METADATA_BYTES = 2048;
@@ -120,7 +119,7 @@ public final class ObjectMetadataHeaders {
             result = result.header(header.httpName(), attributes.header(header));
         }
         if (attributes.header(ObjectHeader.CONTENT_TYPE) == null) {
-            result = result.header(ObjectHeader.CONTENT_TYPE.httpName(), DEFAULT_CONTENT_TYPE);
+            result = result.header(ObjectHeader.CONTENT_TYPE.httpName(), ObjectHeader.DEFAULT_CONTENT_TYPE);
         }
         for (Map.Entry<String, String> entry : attributes.userMetadata().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())

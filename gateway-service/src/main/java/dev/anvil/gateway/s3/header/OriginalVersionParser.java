@@ -1,13 +1,13 @@
 package dev.anvil.gateway.s3.header;
 
 import dev.anvil.catalogue.OriginalVersion;
-import dev.anvil.catalogue.SettingTimes;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.gateway.s3.S3RequestContext;
-import dev.anvil.gateway.wire.ReplicaHeaders;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.VersionId;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.ReplicaHeaders;
+import dev.anvil.s3.http.RequestHeaders;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -41,14 +41,14 @@ public final class OriginalVersionParser {
     }
 
     /** Returns when the settings of the original were changed. */
-    public static SettingTimes parseSettingTimes(S3RequestContext context) {
+    public static AttributeChangeTimes parseSettingTimes(S3RequestContext context) {
         RequestHeaders headers = context.headers();
         return ReplicaHeaders.areIn(headers)
-                ? new SettingTimes(
+                ? new AttributeChangeTimes(
                         time(headers, ReplicaHeaders.TAGS_CHANGED),
                         time(headers, ReplicaHeaders.RETENTION_CHANGED),
                         time(headers, ReplicaHeaders.LEGAL_HOLD_CHANGED))
-                : SettingTimes.NONE;
+                : AttributeChangeTimes.NONE;
     }
 
     private static @Nullable Instant time(RequestHeaders headers, String name) {

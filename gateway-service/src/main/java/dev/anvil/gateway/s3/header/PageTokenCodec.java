@@ -1,7 +1,7 @@
 package dev.anvil.gateway.s3.header;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 

@@ -1,18 +1,16 @@
 package dev.anvil.gateway.s3.header;
 
-import dev.anvil.catalogue.Tag;
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.Parameters;
-import dev.anvil.gateway.wire.RequestHeaders;
-import dev.anvil.gateway.xml.UrlEncoding;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.RequestHeaders;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Parses tags in headers and documents, within the limits of S3. */
 public final class TagCodec {
@@ -33,13 +31,6 @@ public final class TagCodec {
     /** Parses {@code x-amz-tagging}: key-value pairs as in a query. */
     public static List<Tag> of(RequestHeaders headers) {
         return headers.first(HEADER).map(TagCodec::ofQuery).orElse(List.of());
-    }
-
-    /** Returns the tags in the format of {@code x-amz-tagging}. */
-    public static String encode(List<Tag> tags) {
-        return tags.stream()
-                .map(tag -> UrlEncoding.encode(tag.key()) + "=" + UrlEncoding.encode(tag.value()))
-                .collect(Collectors.joining("&"));
     }
 
     private static List<Tag> ofQuery(String field) {

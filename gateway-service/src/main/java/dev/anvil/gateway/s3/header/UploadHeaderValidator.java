@@ -2,10 +2,10 @@ package dev.anvil.gateway.s3.header;
 
 import dev.anvil.gateway.body.RequestBody;
 import dev.anvil.gateway.content.ContentWriter;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.Checksum.Algorithm;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.RequestHeaders;
 import java.util.Set;
 
 /** Checks the headers of requests whose bodies become objects or parts. */

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.s3.header;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.model.VersionId;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.Optional;
 
 /** The parameter {@code versionId}. */

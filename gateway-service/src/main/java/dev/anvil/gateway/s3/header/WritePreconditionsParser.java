@@ -1,9 +1,9 @@
 package dev.anvil.gateway.s3.header;
 
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.wire.RequestHeaders;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.RequestHeaders;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

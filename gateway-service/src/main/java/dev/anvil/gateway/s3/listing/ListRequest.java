@@ -1,9 +1,9 @@
 package dev.anvil.gateway.s3.listing;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.ListQuery;
 import dev.anvil.catalogue.ObjectCatalogue;
-import dev.anvil.catalogue.ObjectPage;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.listing.ListQuery;
+import dev.anvil.catalogue.listing.ObjectPage;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.StaleBucketRetry;

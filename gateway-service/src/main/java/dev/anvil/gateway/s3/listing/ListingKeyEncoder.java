@@ -1,9 +1,9 @@
 package dev.anvil.gateway.s3.listing;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.S3RequestContext;
-import dev.anvil.gateway.xml.UrlEncoding;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.UrlEncoding;
 import java.util.function.UnaryOperator;
 
 /** The encoding of keys in a listing: plain, or percent-encoded because XML cannot contain every character. */

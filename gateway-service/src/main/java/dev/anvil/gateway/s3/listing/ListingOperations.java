@@ -2,16 +2,14 @@ package dev.anvil.gateway.s3.listing;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
-import dev.anvil.catalogue.Bucket;
 import dev.anvil.catalogue.ObjectCatalogue;
-import dev.anvil.catalogue.ObjectPage;
-import dev.anvil.catalogue.VersionPage;
-import dev.anvil.catalogue.VersionQuery;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.s3.HandlerSource;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.listing.ObjectPage;
+import dev.anvil.catalogue.listing.VersionPage;
+import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -19,12 +17,14 @@ import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.header.NumberParameter;
 import dev.anvil.gateway.s3.header.PageTokenCodec;
 import dev.anvil.gateway.s3.header.VersionParameter;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Serves ListObjects, ListObjectsV2 and ListObjectVersions. */
-final class ListingOperations implements HandlerSource {
+final class ListingOperations implements S3OperationProvider {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
 

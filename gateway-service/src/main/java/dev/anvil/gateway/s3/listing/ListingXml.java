@@ -1,13 +1,13 @@
 package dev.anvil.gateway.s3.listing;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.CommonPrefix;
-import dev.anvil.catalogue.ListEntry;
-import dev.anvil.catalogue.ObjectSummary;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.listing.CommonPrefix;
+import dev.anvil.catalogue.listing.ListEntry;
+import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
-import dev.anvil.gateway.xml.XmlWriter;
 import dev.anvil.model.Checksum;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package dev.anvil.gateway.s3.lock;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.Retention;
-import dev.anvil.catalogue.RetentionMode;
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.attribute.RetentionMode;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.catalogue.ParsedBucketSettingsCache;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
+import dev.anvil.s3.xml.XmlWriter;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

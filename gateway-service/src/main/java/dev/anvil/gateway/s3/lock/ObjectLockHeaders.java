@@ -1,14 +1,14 @@
 package dev.anvil.gateway.s3.lock;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.Retention;
-import dev.anvil.catalogue.RetentionMode;
-import dev.anvil.catalogue.VersionProtection;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.attribute.RetentionMode;
+import dev.anvil.catalogue.attribute.VersionProtection;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.wire.ReplicaHeaders;
-import dev.anvil.gateway.wire.RequestHeaders;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.ReplicaHeaders;
+import dev.anvil.s3.http.RequestHeaders;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;

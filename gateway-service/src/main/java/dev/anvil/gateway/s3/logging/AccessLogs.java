@@ -1,8 +1,7 @@
 package dev.anvil.gateway.s3.logging;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.catalogue.ParsedBucketSettingsCache;
-import dev.anvil.gateway.error.S3ErrorCode;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -13,6 +12,7 @@ import dev.anvil.model.VersionId;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
+import dev.anvil.s3.error.S3ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,16 +1,16 @@
 package dev.anvil.gateway.s3.logging;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.error.S3ErrorCode;
 import dev.anvil.gateway.s3.ResourceLevel;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.xml.UrlEncoding;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.xml.UrlEncoding;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3.logging;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
 import dev.anvil.gateway.s3.AccessCheck;

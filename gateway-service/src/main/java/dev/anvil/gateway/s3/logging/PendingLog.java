@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3.logging;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.model.BucketId;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;

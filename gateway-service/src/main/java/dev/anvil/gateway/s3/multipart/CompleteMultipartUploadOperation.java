@@ -3,19 +3,17 @@ package dev.anvil.gateway.s3.multipart;
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
 import dev.anvil.catalogue.CommittedVersion;
-import dev.anvil.catalogue.CompletedPart;
-import dev.anvil.catalogue.Encryption;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredChecksum;
-import dev.anvil.catalogue.Upload;
-import dev.anvil.catalogue.UploadCatalogue;
-import dev.anvil.catalogue.UploadCompletion;
+import dev.anvil.catalogue.attribute.Encryption;
+import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.listing.Upload;
+import dev.anvil.catalogue.multipart.CompletedPart;
+import dev.anvil.catalogue.multipart.UploadCatalogue;
+import dev.anvil.catalogue.multipart.UploadCompletion;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -25,10 +23,12 @@ import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.OriginalVersionParser;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
-import dev.anvil.gateway.xml.XmlWriter;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlWriter;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Completes a multipart upload. */
-final class CompleteMultipartUploadOperation implements HandlerSource {
+final class CompleteMultipartUploadOperation implements S3OperationProvider {
     private final UploadCatalogue uploads;
     private final StaleBucketRetry bucketRetry;
     private final ObjectEncryptionKeyResolver keys;

@@ -1,13 +1,13 @@
 package dev.anvil.gateway.s3.multipart;
 
-import dev.anvil.catalogue.CompletedPart;
-import dev.anvil.catalogue.Upload;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.listing.Upload;
+import dev.anvil.catalogue.multipart.CompletedPart;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.Checksum.Algorithm;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.RequestHeaders;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;

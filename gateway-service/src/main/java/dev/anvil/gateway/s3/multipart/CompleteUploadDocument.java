@@ -1,15 +1,15 @@
 package dev.anvil.gateway.s3.multipart;
 
-import dev.anvil.catalogue.CompletedPart;
-import dev.anvil.catalogue.UploadCatalogue;
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.multipart.CompletedPart;
+import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.EntityTagParser;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ETag;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;

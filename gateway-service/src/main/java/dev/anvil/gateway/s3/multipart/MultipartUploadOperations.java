@@ -3,23 +3,23 @@ package dev.anvil.gateway.s3.multipart;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.CommonPrefix;
-import dev.anvil.catalogue.Encryption;
-import dev.anvil.catalogue.NewUpload;
-import dev.anvil.catalogue.ObjectAttributes;
 import dev.anvil.catalogue.OriginalVersion;
-import dev.anvil.catalogue.Part;
-import dev.anvil.catalogue.PartPage;
-import dev.anvil.catalogue.Upload;
-import dev.anvil.catalogue.UploadCatalogue;
-import dev.anvil.catalogue.UploadEntry;
-import dev.anvil.catalogue.UploadPage;
-import dev.anvil.catalogue.UploadQuery;
+import dev.anvil.catalogue.attribute.Encryption;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.listing.CommonPrefix;
+import dev.anvil.catalogue.listing.Upload;
+import dev.anvil.catalogue.listing.UploadEntry;
+import dev.anvil.catalogue.listing.UploadPage;
+import dev.anvil.catalogue.listing.UploadQuery;
+import dev.anvil.catalogue.multipart.NewUpload;
+import dev.anvil.catalogue.multipart.Part;
+import dev.anvil.catalogue.multipart.PartPage;
+import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -34,14 +34,14 @@ import dev.anvil.gateway.s3.header.OriginalVersionParser;
 import dev.anvil.gateway.s3.listing.ListingKeyEncoder;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
 import dev.anvil.gateway.s3.object.StoredReplicaUpdater;
-import dev.anvil.gateway.wire.ReplicaHeaders;
-import dev.anvil.gateway.xml.XmlWriter;
 import dev.anvil.model.Checksum;
+import dev.anvil.s3.http.ReplicaHeaders;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import java.util.Optional;
 
 /** Serves CreateMultipartUpload, AbortMultipartUpload, ListMultipartUploads and ListParts. */
-final class MultipartUploadOperations implements HandlerSource {
+final class MultipartUploadOperations implements S3OperationProvider {
     private static final int MAX_PAGE = 1000;
 
     private final UploadCatalogue uploads;

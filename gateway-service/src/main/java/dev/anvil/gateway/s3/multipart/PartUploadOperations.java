@@ -2,20 +2,18 @@ package dev.anvil.gateway.s3.multipart;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
-import dev.anvil.catalogue.PartCommit;
-import dev.anvil.catalogue.StoredChecksum;
 import dev.anvil.catalogue.StoredContent;
-import dev.anvil.catalogue.Upload;
-import dev.anvil.catalogue.UploadCatalogue;
+import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.listing.Upload;
+import dev.anvil.catalogue.multipart.PartCommit;
+import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.gateway.content.ContentCopier;
 import dev.anvil.gateway.content.ContentWriter;
 import dev.anvil.gateway.encryption.DataKey;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -26,9 +24,11 @@ import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.CopySourceRangeParser;
 import dev.anvil.gateway.s3.header.UploadHeaderValidator;
 import dev.anvil.gateway.s3.object.CopySourceLookup;
-import dev.anvil.gateway.xml.XmlWriter;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.Checksum.Algorithm;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlWriter;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -37,7 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Serves UploadPart and UploadPartCopy. */
-final class PartUploadOperations implements HandlerSource {
+final class PartUploadOperations implements S3OperationProvider {
     private final CopySourceLookup sources;
     private final ContentWriter writer;
     private final ContentCopier copier;

@@ -1,12 +1,12 @@
 package dev.anvil.gateway.s3.multipart;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
-import dev.anvil.gateway.wire.ReplicaHeaders;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.Checksum.Algorithm;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.ReplicaHeaders;
+import dev.anvil.s3.http.RequestHeaders;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package dev.anvil.gateway.s3.multipart;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.UploadCatalogue;
-import dev.anvil.catalogue.UploadId;
-import dev.anvil.catalogue.UploadRef;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.listing.UploadId;
+import dev.anvil.catalogue.multipart.UploadCatalogue;
+import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.header.NumberParameter;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 
 /** The parameters {@code uploadId} and {@code partNumber}. */
 final class UploadParameters {

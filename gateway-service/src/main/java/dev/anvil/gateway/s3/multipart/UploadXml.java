@@ -1,16 +1,16 @@
 package dev.anvil.gateway.s3.multipart;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.ObjectHeader;
-import dev.anvil.catalogue.Upload;
+import dev.anvil.catalogue.attribute.ObjectHeader;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclJsonCodec;
 import dev.anvil.gateway.acl.Grantee;
 import dev.anvil.gateway.auth.BucketAccessControl;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
-import dev.anvil.gateway.xml.XmlWriter;
 import dev.anvil.model.Checksum.Algorithm;
+import dev.anvil.s3.xml.XmlWriter;
 
 /** Writes the elements that describe an upload. */
 final class UploadXml {

@@ -1,12 +1,12 @@
 package dev.anvil.gateway.s3.object;
 
-import dev.anvil.catalogue.ObjectAttributes;
-import dev.anvil.catalogue.ObjectHeader;
-import dev.anvil.catalogue.Tag;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.ObjectHeader;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
-import dev.anvil.gateway.wire.RequestHeaders;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.RequestHeaders;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

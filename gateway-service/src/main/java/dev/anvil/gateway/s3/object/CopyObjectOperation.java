@@ -2,17 +2,15 @@ package dev.anvil.gateway.s3.object;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.ObjectAttributes;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.OriginalVersion;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredChecksum;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.s3.HandlerSource;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -25,8 +23,10 @@ import dev.anvil.gateway.s3.header.OriginalVersionParser;
 import dev.anvil.gateway.s3.header.UploadHeaderValidator;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
-import dev.anvil.gateway.xml.XmlWriter;
 import dev.anvil.model.ETag;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlWriter;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Copies an object. A copy onto itself must change something. */
-final class CopyObjectOperation implements HandlerSource {
+final class CopyObjectOperation implements S3OperationProvider {
     /** The number of attempts if the source is overwritten during the copy. */
     private static final int MAX_ATTEMPTS = 5;
 

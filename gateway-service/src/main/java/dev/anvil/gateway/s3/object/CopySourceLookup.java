@@ -1,9 +1,7 @@
 package dev.anvil.gateway.s3.object;
 
-import dev.anvil.catalogue.Bucket;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.BucketLookup;
 import dev.anvil.gateway.s3.ExpectedBucketOwnerCheck;
@@ -12,6 +10,8 @@ import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.header.CopySource;
 import dev.anvil.gateway.s3.header.ReadPreconditions;
 import dev.anvil.model.ByteSelection;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up the source of a copy, after checking the caller's permission and the conditions. */

@@ -4,10 +4,10 @@ import dev.anvil.catalogue.DeletionRefused;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionResult;
 import dev.anvil.catalogue.DeletionSucceeded;
-import dev.anvil.gateway.error.FailureTranslation;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.gateway.s3.FailureTranslation;
 import dev.anvil.model.VersionId;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 
 /** The response to a batch deletion. In quiet mode it contains only the failures. */

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.s3.object;
 
-import dev.anvil.catalogue.Bucket;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.runtime.failure.RefusalReason;

@@ -2,28 +2,28 @@ package dev.anvil.gateway.s3.object;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
-import dev.anvil.catalogue.ObjectHeader;
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.s3.HandlerSource;
+import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
 /** Returns the requested attributes of an object. */
-final class GetObjectAttributesOperation implements HandlerSource {
+final class GetObjectAttributesOperation implements S3OperationProvider {
     /** The attributes by their names in S3. */
     private enum Attribute {
         ETAG("ETag"),

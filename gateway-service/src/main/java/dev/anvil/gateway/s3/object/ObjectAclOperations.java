@@ -8,9 +8,9 @@ import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclJsonCodec;
 import dev.anvil.gateway.auth.BucketAccessControl;
 import dev.anvil.gateway.s3.AccessCheck;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
@@ -21,7 +21,7 @@ import dev.anvil.model.VersionId;
 import java.util.List;
 
 /** Serves GetObjectAcl and PutObjectAcl. */
-final class ObjectAclOperations implements HandlerSource {
+final class ObjectAclOperations implements S3OperationProvider {
     private final ObjectLookup lookup;
     private final AccessCheck access;
     private final RequestedAclResolver acls;

@@ -9,14 +9,12 @@ import dev.anvil.catalogue.DeletionResult;
 import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.OriginalVersion;
-import dev.anvil.gateway.error.FailureTranslation;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.BatchObjectKeyAuthorizer;
-import dev.anvil.gateway.s3.HandlerSource;
+import dev.anvil.gateway.s3.FailureTranslation;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -28,14 +26,16 @@ import dev.anvil.gateway.s3.header.VersionParameter;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
 import dev.anvil.gateway.s3.logging.AccessLogs;
-import dev.anvil.gateway.wire.ReplicaHeaders;
 import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.ReplicaHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Serves DeleteObject and DeleteObjects. Deleting a missing object succeeds. */
-final class ObjectDeletionOperations implements HandlerSource {
+final class ObjectDeletionOperations implements S3OperationProvider {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
     private final AccessCheck access;

@@ -2,20 +2,16 @@ package dev.anvil.gateway.s3.object;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
-import dev.anvil.catalogue.Bucket;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Retention;
-import dev.anvil.catalogue.VersionProtection;
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.attribute.VersionProtection;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.AccessCheck;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -26,12 +22,16 @@ import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** Serves GetObjectRetention, PutObjectRetention, GetObjectLegalHold and PutObjectLegalHold. */
-final class ObjectLockOperations implements HandlerSource {
+final class ObjectLockOperations implements S3OperationProvider {
     private static final int MAX_DOCUMENT_BYTES = 16 * 1024;
 
     private final ObjectLookup lookup;

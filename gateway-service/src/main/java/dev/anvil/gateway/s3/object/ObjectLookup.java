@@ -1,13 +1,11 @@
 package dev.anvil.gateway.s3.object;
 
-import dev.anvil.catalogue.Bucket;
 import dev.anvil.catalogue.DeleteMarker;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.ResolvedVersion;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
@@ -17,6 +15,8 @@ import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up the version that a request names. A delete marker results in an error that identifies it. */

@@ -3,13 +3,13 @@ package dev.anvil.gateway.s3.object;
 import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.StoredChecksum;
-import dev.anvil.catalogue.UploadCatalogue;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import java.util.Locale;
 

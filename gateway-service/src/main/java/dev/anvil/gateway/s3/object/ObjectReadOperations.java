@@ -2,16 +2,14 @@ package dev.anvil.gateway.s3.object;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
-import dev.anvil.catalogue.Bucket;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.StoredChecksum;
+import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.content.ContentReader;
 import dev.anvil.gateway.encryption.DataKey;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -24,12 +22,14 @@ import dev.anvil.gateway.s3.header.VersionParameter;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.Checksum;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Serves GetObject, HeadObject, GetObjectTorrent and RestoreObject. */
-final class ObjectReadOperations implements HandlerSource {
+final class ObjectReadOperations implements S3OperationProvider {
     private final ObjectLookup lookup;
     private final ContentReader contents;
     private final ObjectEncryptionKeyResolver keys;

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.s3.object;
 
-import dev.anvil.catalogue.Bucket;
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;

@@ -4,10 +4,10 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Tag;
-import dev.anvil.gateway.s3.HandlerSource;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Serves GetObjectTagging, PutObjectTagging and DeleteObjectTagging, for the current or a given version. */
-final class ObjectTaggingOperations implements HandlerSource {
+final class ObjectTaggingOperations implements S3OperationProvider {
     private static final int MAX_DOCUMENT_BYTES = 64 * 1024;
 
     private final ObjectCatalogue objects;
@@ -62,7 +62,7 @@ final class ObjectTaggingOperations implements HandlerSource {
     private static S3Request.OfObject withTagsInHeader(S3Request.OfObject request, List<Tag> tags) {
         S3RequestContext context = request.context();
         return new S3Request.OfObject(
-                context.withHeaders(context.headers().with(Map.of("x-amz-tagging", TagCodec.encode(tags)))),
+                context.withHeaders(context.headers().with(Map.of("x-amz-tagging", Tag.encode(tags)))),
                 request.bucket(),
                 request.key());
     }

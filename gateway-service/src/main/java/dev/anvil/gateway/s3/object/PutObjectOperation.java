@@ -3,18 +3,18 @@ package dev.anvil.gateway.s3.object;
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
 import dev.anvil.catalogue.CommittedVersion;
-import dev.anvil.catalogue.Encryption;
-import dev.anvil.catalogue.ObjectAttributes;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.OriginalVersion;
 import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.attribute.Encryption;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.gateway.content.ContentWriter;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -29,9 +29,9 @@ import dev.anvil.gateway.s3.header.OriginalVersionParser;
 import dev.anvil.gateway.s3.header.UploadHeaderValidator;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
-import dev.anvil.gateway.wire.ReplicaHeaders;
 import dev.anvil.model.Checksum.Algorithm;
 import dev.anvil.model.VersionId;
+import dev.anvil.s3.http.ReplicaHeaders;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -39,7 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Stores an object. Everything that does not depend on the body is checked before it is read. */
-final class PutObjectOperation implements HandlerSource {
+final class PutObjectOperation implements S3OperationProvider {
     private final ContentWriter contents;
     private final ObjectEncryptionKeyResolver keys;
     private final ObjectCatalogue objects;

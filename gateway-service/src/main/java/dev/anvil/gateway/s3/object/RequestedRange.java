@@ -2,16 +2,16 @@ package dev.anvil.gateway.s3.object;
 
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.PartLayout;
-import dev.anvil.catalogue.UploadCatalogue;
+import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.gateway.encryption.EncryptedRangeCalculator;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.header.NumberParameter;
 import dev.anvil.gateway.s3.header.RangeHeader;
 import dev.anvil.gateway.s3.header.ReadPreconditions;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.Optional;
 import java.util.OptionalInt;
 

@@ -1,10 +1,10 @@
 package dev.anvil.gateway.s3.object;
 
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,28 +1,28 @@
 package dev.anvil.gateway.s3.object;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.ObjectAttributes;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.OriginalVersion;
 import dev.anvil.catalogue.ResolvedVersion;
-import dev.anvil.catalogue.SettingTimes;
-import dev.anvil.catalogue.VersionProtection;
-import dev.anvil.catalogue.Versioning;
+import dev.anvil.catalogue.attribute.AttributeChangeTimes;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.VersionProtection;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.gateway.content.ContentReader;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.wire.ReplicaHeaders;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.ReplicaHeaders;
+import dev.anvil.s3.http.RequestHeaders;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -186,7 +186,7 @@ public final class StoredReplicaUpdater {
                         (retention ? replica : stored).protection().retention(),
                         (legalHold ? replica : stored).protection().legalHold(),
                         null))
-                .with(new SettingTimes(
+                .with(new AttributeChangeTimes(
                         (tags ? replica : stored).times().tags(),
                         (retention ? replica : stored).times().retention(),
                         (legalHold ? replica : stored).times().legalHold()));

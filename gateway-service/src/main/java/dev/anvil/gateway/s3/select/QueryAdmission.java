@@ -1,8 +1,8 @@
 package dev.anvil.gateway.s3.select;
 
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.model.TenantId;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

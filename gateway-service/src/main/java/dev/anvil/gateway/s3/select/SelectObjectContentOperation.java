@@ -3,22 +3,27 @@ package dev.anvil.gateway.s3.select;
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
 import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.gateway.admission.RequestAdmission;
+import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.content.ContentReader;
 import dev.anvil.gateway.encryption.DataKey;
-import dev.anvil.gateway.pace.RequestAdmission;
-import dev.anvil.gateway.pace.SlowTransferDetector;
-import dev.anvil.gateway.s3.HandlerSource;
+import dev.anvil.gateway.s3.FailureTranslation;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.object.ObjectLookup;
-import dev.anvil.gateway.s3.select.sql.Query;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
+import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.select.ScanRange;
+import dev.anvil.select.SelectExecution;
+import dev.anvil.select.SelectRequest;
+import dev.anvil.select.sql.Query;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Queries need much CPU and, depending on the object, as much memory as many other requests. The number of
  * concurrent queries is therefore limited, and each takes several places of the {@link RequestAdmission}.
  */
-final class SelectObjectContentOperation implements HandlerSource {
+final class SelectObjectContentOperation implements S3OperationProvider {
     private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(10);
 
     private final ObjectLookup lookup;
@@ -79,8 +84,11 @@ final class SelectObjectContentOperation implements HandlerSource {
                 QueryThread.run(() -> {
                     // Not earlier, because a parsed query may need much more memory than its text.
                     Query query = Query.parse(select.expression(), context.received());
+                    SelectExecution execution = new SelectExecution(select, query, out);
                     try (InputStream content = open(select, version, key)) {
-                        new SelectExecution(select, query, out).run(content);
+                        execution.run(content);
+                    } catch (ServiceFailure e) {
+                        execution.fail(e, FailureTranslation.translate(e));
                     }
                 });
             }

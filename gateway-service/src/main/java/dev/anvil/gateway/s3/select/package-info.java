@@ -1,4 +1,4 @@
-/** S3 Select: queries on the content of CSV and JSON objects, whose results are streamed. */
+/** The operation of S3 Select, and the limits of concurrent queries. The library {@code s3-select} executes them. */
 @NullMarked
 package dev.anvil.gateway.s3.select;
 

@@ -2,14 +2,14 @@ package dev.anvil.gateway.s3.settings;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclJsonCodec;
 import dev.anvil.gateway.auth.BucketAccessControl;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.acl.AclXml;
@@ -17,7 +17,7 @@ import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import java.util.List;
 
 /** Serves GetBucketAcl and PutBucketAcl. */
-final class BucketAclOperations implements HandlerSource {
+final class BucketAclOperations implements S3OperationProvider {
     private final BucketSettingUpdater settings;
     private final UncachedBucketLookup buckets;
     private final RequestedAclResolver acls;

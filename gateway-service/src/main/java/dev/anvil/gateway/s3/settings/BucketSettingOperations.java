@@ -2,21 +2,21 @@ package dev.anvil.gateway.s3.settings;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Serves the operations to get, put and delete those settings of buckets that clients exchange as whole documents. */
-final class BucketSettingOperations implements HandlerSource {
+final class BucketSettingOperations implements S3OperationProvider {
     /**
      * A setting with its operations.
      *

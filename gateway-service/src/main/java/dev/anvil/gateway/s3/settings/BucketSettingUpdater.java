@@ -1,7 +1,7 @@
 package dev.anvil.gateway.s3.settings;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
 import dev.anvil.gateway.s3.S3Request;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3.settings;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 
 /** Validates the document of a setting. */
 @FunctionalInterface

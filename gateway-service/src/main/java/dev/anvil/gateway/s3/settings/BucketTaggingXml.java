@@ -1,8 +1,8 @@
 package dev.anvil.gateway.s3.settings;
 
-import dev.anvil.catalogue.Tag;
-import dev.anvil.catalogue.xml.XmlElement;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.s3.header.TagCodec;
+import dev.anvil.s3.xml.XmlElement;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,21 +2,21 @@ package dev.anvil.gateway.s3.settings;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.Versioning;
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.s3.HandlerSource;
+import dev.anvil.catalogue.bucket.BucketSetting;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
 import java.util.List;
 
 /** Serves GetBucketVersioning and PutBucketVersioning. */
-final class BucketVersioningOperations implements HandlerSource {
+final class BucketVersioningOperations implements S3OperationProvider {
     private final BucketSettingUpdater settings;
     private final UncachedBucketLookup buckets;
 

@@ -2,16 +2,16 @@ package dev.anvil.gateway.s3.settings;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * Serves the operations on acceleration and replication, which clients cannot configure: features are reported as
  * disabled, and documents as missing. Otherwise tools that request them would fail.
  */
-final class DisabledFeatureOperations implements HandlerSource {
+final class DisabledFeatureOperations implements S3OperationProvider {
     private final BucketSettingUpdater settings;
 
     DisabledFeatureOperations(BucketSettingUpdater settings) {

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3.settings;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
 import dev.anvil.gateway.s3.encryption.BucketEncryption;
 import java.nio.charset.StandardCharsets;

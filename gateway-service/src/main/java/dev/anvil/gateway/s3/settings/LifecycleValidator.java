@@ -1,8 +1,8 @@
 package dev.anvil.gateway.s3.settings;
 
 import dev.anvil.catalogue.lifecycle.LifecycleDocumentParser;
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.gateway.xml.XmlWriter;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.Set;
 
 /** Validates lifecycle configurations. They are stored with an id for each rule. */

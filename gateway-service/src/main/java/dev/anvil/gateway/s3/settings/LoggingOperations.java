@@ -2,24 +2,24 @@ package dev.anvil.gateway.s3.settings;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.auth.Authorizer;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.BucketLookup;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.logging.LogDeliveryPermission;
 import dev.anvil.gateway.s3.logging.LoggingRule;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.Optional;
 
 /** Serves GetBucketLogging and PutBucketLogging. Only the bucket's own account can configure logging. */
-final class LoggingOperations implements HandlerSource {
+final class LoggingOperations implements S3OperationProvider {
     private final BucketSettingUpdater settings;
     private final UncachedBucketLookup uncached;
     private final BucketLookup buckets;

@@ -2,18 +2,18 @@ package dev.anvil.gateway.s3.settings;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
-import dev.anvil.catalogue.BucketSetting;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.event.NotificationRules;
 import dev.anvil.gateway.event.WebhookNames;
-import dev.anvil.gateway.s3.HandlerSource;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
 import java.util.List;
 
 /** Serves the notification configuration of buckets. An empty configuration removes it. */
-final class NotificationOperations implements HandlerSource {
+final class NotificationOperations implements S3OperationProvider {
     private static final NotificationRules NONE = new NotificationRules(List.of());
 
     private final BucketSettingUpdater settings;

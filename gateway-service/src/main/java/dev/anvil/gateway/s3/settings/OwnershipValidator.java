@@ -1,12 +1,12 @@
 package dev.anvil.gateway.s3.settings;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.acl.ObjectOwnership;
 import dev.anvil.gateway.auth.BucketAccessControl;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.s3.settings;
 
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
 import java.util.List;
 
 /** Validates the public access block. */

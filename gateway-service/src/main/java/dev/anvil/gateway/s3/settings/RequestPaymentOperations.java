@@ -2,13 +2,13 @@ package dev.anvil.gateway.s3.settings;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.xml.XmlReader;
-import dev.anvil.gateway.s3.HandlerSource;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.s3.xml.XmlReader;
 import java.util.List;
 import java.util.Set;
 
@@ -16,7 +16,7 @@ import java.util.Set;
  * Serves GetBucketRequestPayment and PutBucketRequestPayment. {@link RequesterPaysGate} enforces the setting as far as
  * possible without billing.
  */
-final class RequestPaymentOperations implements HandlerSource {
+final class RequestPaymentOperations implements S3OperationProvider {
     private final BucketSettingUpdater settings;
     private final UncachedBucketLookup buckets;
 

@@ -1,10 +1,10 @@
 package dev.anvil.gateway.s3.settings;
 
-import dev.anvil.catalogue.BucketSetting;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.acl.ObjectOwnership;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.S3RequestContext;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package dev.anvil.gateway.s3.settings;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.auth.Authorizer;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.AuthorizedRequestCheck;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 
 /**
  * For buckets with requester pays, refuses requests of other tenants without {@code x-amz-request-payer}. Nothing is

@@ -1,10 +1,10 @@
 package dev.anvil.gateway.s3.settings;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.BucketLookup;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 
 /** Looks up a bucket without the cache, because the setting may have just been changed through another gateway. */
 final class UncachedBucketLookup {

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.s3.website;
 
-import dev.anvil.catalogue.xml.XmlElement;
 import dev.anvil.gateway.s3.RequestOrigin;
-import dev.anvil.gateway.xml.UrlEncoding;
+import dev.anvil.s3.xml.UrlEncoding;
+import dev.anvil.s3.xml.XmlElement;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

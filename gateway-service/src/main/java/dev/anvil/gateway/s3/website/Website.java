@@ -1,10 +1,10 @@
 package dev.anvil.gateway.s3.website;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.catalogue.ParsedBucketSettingsCache;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.s3.website;
 
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;

@@ -1,8 +1,6 @@
 package dev.anvil.gateway.s3.website;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.gateway.error.S3ErrorCode;
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.BucketLookup;
 import dev.anvil.gateway.s3.Dispatcher;
 import dev.anvil.gateway.s3.RequestTarget;
@@ -10,9 +8,11 @@ import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.xml.UrlEncoding;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.UrlEncoding;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;

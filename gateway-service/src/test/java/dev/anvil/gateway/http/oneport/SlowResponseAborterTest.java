@@ -2,7 +2,7 @@ package dev.anvil.gateway.http.oneport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.gateway.pace.MinRate;
+import dev.anvil.gateway.admission.MinRate;
 import io.netty.channel.DefaultEventLoop;
 import java.time.Duration;
 import java.util.List;

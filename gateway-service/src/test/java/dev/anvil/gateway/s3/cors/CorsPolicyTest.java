@@ -2,14 +2,14 @@ package dev.anvil.gateway.s3.cors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.Bucket;
-import dev.anvil.catalogue.BucketSetting;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.s3.S3Response.Header;
-import dev.anvil.gateway.wire.RequestHeaders;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
+import dev.anvil.s3.http.RequestHeaders;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

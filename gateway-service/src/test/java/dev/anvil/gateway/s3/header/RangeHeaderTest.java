@@ -3,9 +3,9 @@ package dev.anvil.gateway.s3.header;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.gateway.error.S3ErrorException;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
+import dev.anvil.s3.error.S3ErrorException;
 import org.junit.jupiter.api.Test;
 
 final class RangeHeaderTest {

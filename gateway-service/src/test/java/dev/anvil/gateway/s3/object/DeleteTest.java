@@ -2,10 +2,10 @@ package dev.anvil.gateway.s3.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.xml.XmlElement;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.s3.xml.XmlElement;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

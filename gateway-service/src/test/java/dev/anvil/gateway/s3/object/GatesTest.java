@@ -2,7 +2,7 @@ package dev.anvil.gateway.s3.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.catalogue.Usage;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;

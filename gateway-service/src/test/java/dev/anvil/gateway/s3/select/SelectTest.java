@@ -6,6 +6,7 @@ import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.select.Compression;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,10 +2,10 @@ package dev.anvil.catalogue.lifecycle;
 
 import dev.anvil.catalogue.lifecycle.LifecycleRule.Expiration;
 import dev.anvil.catalogue.lifecycle.LifecycleRule.NoncurrentExpiration;
-import dev.anvil.catalogue.xml.XmlElement;
-import dev.anvil.catalogue.xml.XmlReader;
-import dev.anvil.runtime.failure.RefusalReason;
-import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -62,7 +62,7 @@ public final class LifecycleDocumentParser {
         boolean enabled = switch (required(rule, "Status")) {
             case "Enabled" -> true;
             case "Disabled" -> false;
-            default -> throw RefusalReason.MALFORMED_XML.failure();
+            default -> throw XmlReader.malformed();
         };
         LifecycleFilter filter = filter(rule);
         requireSupportedActions(rule);
@@ -70,7 +70,8 @@ public final class LifecycleDocumentParser {
                 .map(abort -> positive(abort, "DaysAfterInitiation"))
                 .orElse(null);
         if (abortAfterDays != null && filter.hasTagsOrSizes()) {
-            throw RefusalReason.INVALID_REQUEST.failure(
+            throw new S3ErrorException(
+                    S3ErrorCode.INVALID_REQUEST,
                     "AbortIncompleteMultipartUpload cannot be specified with Tags or object sizes.");
         }
         return new LifecycleRule(
@@ -100,10 +101,12 @@ public final class LifecycleDocumentParser {
                 .forEach(transition -> transition.text("Date").ifPresent(LifecycleDocumentParser::date));
         if (rule.child("Transition").isPresent()
                 || rule.child("NoncurrentVersionTransition").isPresent()) {
-            throw RefusalReason.NOT_IMPLEMENTED.failure("Transitions between storage classes are not implemented.");
+            throw new S3ErrorException(
+                    S3ErrorCode.NOT_IMPLEMENTED, "Transitions between storage classes are not implemented.");
         }
         if (ACTIONS.stream().noneMatch(action -> rule.child(action).isPresent())) {
-            throw RefusalReason.INVALID_REQUEST.failure("At least one action needs to be specified in a rule");
+            throw new S3ErrorException(
+                    S3ErrorCode.INVALID_REQUEST, "At least one action needs to be specified in a rule");
         }
     }
 
@@ -132,14 +135,13 @@ public final class LifecycleDocumentParser {
             switch (criterion.name()) {
                 case "Prefix" -> prefix = criterion.text();
                 case "Tag" ->
-                    tags.put(
-                            required(criterion, "Key"),
-                            criterion.text("Value").orElseThrow(RefusalReason.MALFORMED_XML::failure));
+                    tags.put(required(criterion, "Key"), criterion.text("Value").orElseThrow(XmlReader::malformed));
                 case "ObjectSizeGreaterThan" -> largerThan = size(criterion);
                 case "ObjectSizeLessThan" -> smallerThan = size(criterion);
                 // Ignoring a misspelled criterion would apply the rule to more objects than intended.
                 default ->
-                    throw RefusalReason.MALFORMED_XML.failure(
+                    throw new S3ErrorException(
+                            S3ErrorCode.MALFORMED_XML,
                             "The element '" + criterion.name() + "' is unknown in a filter.");
             }
         }
@@ -158,13 +160,13 @@ public final class LifecycleDocumentParser {
             return new Expiration.OnDate(date(date.get()));
         }
         if (filter.hasTagsOrSizes()) {
-            throw RefusalReason.INVALID_REQUEST.failure(
-                    "ExpiredObjectDeleteMarker cannot be specified with Tags or sizes.");
+            throw new S3ErrorException(
+                    S3ErrorCode.INVALID_REQUEST, "ExpiredObjectDeleteMarker cannot be specified with Tags or sizes.");
         }
         return switch (marker.orElseThrow()) {
             case "true" -> new Expiration.ExpiredDeleteMarkers();
             case "false" -> null;
-            default -> throw RefusalReason.MALFORMED_XML.failure();
+            default -> throw XmlReader.malformed();
         };
     }
 
@@ -196,7 +198,7 @@ public final class LifecycleDocumentParser {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException _) {
-            throw RefusalReason.MALFORMED_XML.failure();
+            throw XmlReader.malformed();
         }
     }
 
@@ -218,21 +220,21 @@ public final class LifecycleDocumentParser {
                     ? OffsetDateTime.parse(text).toInstant()
                     : LocalDateTime.parse(text).toInstant(ZoneOffset.UTC);
         } catch (DateTimeException _) {
-            throw RefusalReason.MALFORMED_XML.failure();
+            throw XmlReader.malformed();
         }
     }
 
     private static String required(XmlElement parent, String name) {
-        return parent.text(name).map(String::strip).orElseThrow(RefusalReason.MALFORMED_XML::failure);
+        return parent.text(name).map(String::strip).orElseThrow(XmlReader::malformed);
     }
 
     private static void require(boolean wellFormed) {
         if (!wellFormed) {
-            throw RefusalReason.MALFORMED_XML.failure();
+            throw XmlReader.malformed();
         }
     }
 
-    private static ServiceFailure invalid(String message) {
-        return RefusalReason.INVALID_ARGUMENT.failure(message);
+    private static S3ErrorException invalid(String message) {
+        return new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, message);
     }
 }

@@ -1,10 +1,10 @@
 package dev.anvil.catalogue.peer;
 
-import dev.anvil.catalogue.ObjectAttributes;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.SettingTimes;
-import dev.anvil.catalogue.Tag;
-import dev.anvil.catalogue.VersionProtection;
+import dev.anvil.catalogue.attribute.AttributeChangeTimes;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.model.AppId;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ public final class AttributeProtoConverter {
         if (!attributes.protection().equals(VersionProtection.NONE)) {
             message.setProtection(VersionProtectionProtoConverter.message(attributes.protection()));
         }
-        if (!attributes.times().equals(SettingTimes.NONE)) {
+        if (!attributes.times().equals(AttributeChangeTimes.NONE)) {
             message.setTimes(message(attributes.times()));
         }
         return message.putAllHeaders(attributes.headers())
@@ -30,7 +30,7 @@ public final class AttributeProtoConverter {
                 .build();
     }
 
-    private static dev.anvil.metadata.v1.SettingTimes message(SettingTimes times) {
+    private static dev.anvil.metadata.v1.SettingTimes message(AttributeChangeTimes times) {
         var message = dev.anvil.metadata.v1.SettingTimes.newBuilder();
         ifPresent(times.tags(), time -> message.setTagsMillis(time.toEpochMilli()));
         ifPresent(times.retention(), time -> message.setRetentionMillis(time.toEpochMilli()));
@@ -38,8 +38,8 @@ public final class AttributeProtoConverter {
         return message.build();
     }
 
-    private static SettingTimes times(dev.anvil.metadata.v1.SettingTimes message) {
-        return new SettingTimes(
+    private static AttributeChangeTimes times(dev.anvil.metadata.v1.SettingTimes message) {
+        return new AttributeChangeTimes(
                 message.hasTagsMillis() ? PostgresTimestampValidator.instant(message.getTagsMillis()) : null,
                 message.hasRetentionMillis() ? PostgresTimestampValidator.instant(message.getRetentionMillis()) : null,
                 message.hasLegalHoldMillis() ? PostgresTimestampValidator.instant(message.getLegalHoldMillis()) : null);
@@ -54,7 +54,7 @@ public final class AttributeProtoConverter {
                         ? VersionProtectionProtoConverter.protection(message.getProtection())
                         : VersionProtection.NONE,
                 PostgresTextValidator.orNull("the access control list", message.getAcl()),
-                message.hasTimes() ? times(message.getTimes()) : SettingTimes.NONE);
+                message.hasTimes() ? times(message.getTimes()) : AttributeChangeTimes.NONE);
     }
 
     private static Map<String, String> validated(Map<String, String> metadata) {

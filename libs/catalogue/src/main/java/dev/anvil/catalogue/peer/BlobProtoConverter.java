@@ -1,8 +1,8 @@
 package dev.anvil.catalogue.peer;
 
-import dev.anvil.catalogue.BlobPlacement;
-import dev.anvil.catalogue.BlobStatus;
 import dev.anvil.catalogue.PartLayout;
+import dev.anvil.catalogue.blob.BlobPlacement;
+import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.metadata.v1.BlobState;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;

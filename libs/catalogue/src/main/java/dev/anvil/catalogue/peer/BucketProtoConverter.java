@@ -1,6 +1,6 @@
 package dev.anvil.catalogue.peer;
 
-import dev.anvil.catalogue.Bucket;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RegionName;

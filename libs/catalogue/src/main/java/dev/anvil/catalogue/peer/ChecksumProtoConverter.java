@@ -1,7 +1,7 @@
 package dev.anvil.catalogue.peer;
 
 import com.google.protobuf.ByteString;
-import dev.anvil.catalogue.StoredChecksum;
+import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.metadata.v1.ChecksumAlgorithm;
 import dev.anvil.model.Checksum;
 import java.util.List;

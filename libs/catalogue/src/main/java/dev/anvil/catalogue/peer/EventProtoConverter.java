@@ -2,7 +2,7 @@ package dev.anvil.catalogue.peer;
 
 import static dev.anvil.catalogue.peer.AttributeProtoConverter.ifPresent;
 
-import dev.anvil.catalogue.ObjectEvent;
+import dev.anvil.catalogue.queue.ObjectEvent;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import java.time.Instant;

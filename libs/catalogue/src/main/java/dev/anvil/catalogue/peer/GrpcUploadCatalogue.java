@@ -1,15 +1,15 @@
 package dev.anvil.catalogue.peer;
 
 import dev.anvil.catalogue.CommittedVersion;
-import dev.anvil.catalogue.NewUpload;
-import dev.anvil.catalogue.PartCommit;
-import dev.anvil.catalogue.PartPage;
-import dev.anvil.catalogue.Upload;
-import dev.anvil.catalogue.UploadCatalogue;
-import dev.anvil.catalogue.UploadCompletion;
-import dev.anvil.catalogue.UploadPage;
-import dev.anvil.catalogue.UploadQuery;
-import dev.anvil.catalogue.UploadRef;
+import dev.anvil.catalogue.listing.Upload;
+import dev.anvil.catalogue.listing.UploadPage;
+import dev.anvil.catalogue.listing.UploadQuery;
+import dev.anvil.catalogue.multipart.NewUpload;
+import dev.anvil.catalogue.multipart.PartCommit;
+import dev.anvil.catalogue.multipart.PartPage;
+import dev.anvil.catalogue.multipart.UploadCatalogue;
+import dev.anvil.catalogue.multipart.UploadCompletion;
+import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.v1.AbortUploadRequest;
 import dev.anvil.metadata.v1.CommitPartRequest;
 import dev.anvil.metadata.v1.CompleteUploadRequest;

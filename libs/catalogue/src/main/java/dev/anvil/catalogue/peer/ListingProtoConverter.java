@@ -1,12 +1,12 @@
 package dev.anvil.catalogue.peer;
 
-import dev.anvil.catalogue.CommonPrefix;
-import dev.anvil.catalogue.ListEntry;
-import dev.anvil.catalogue.ListQuery;
-import dev.anvil.catalogue.ObjectPage;
-import dev.anvil.catalogue.ObjectSummary;
-import dev.anvil.catalogue.VersionPage;
-import dev.anvil.catalogue.VersionQuery;
+import dev.anvil.catalogue.listing.CommonPrefix;
+import dev.anvil.catalogue.listing.ListEntry;
+import dev.anvil.catalogue.listing.ListQuery;
+import dev.anvil.catalogue.listing.ObjectPage;
+import dev.anvil.catalogue.listing.ObjectSummary;
+import dev.anvil.catalogue.listing.VersionPage;
+import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.metadata.v1.ListObjectsRequest;
 import dev.anvil.metadata.v1.ListObjectsResponse;
 import dev.anvil.metadata.v1.ListVersionsRequest;

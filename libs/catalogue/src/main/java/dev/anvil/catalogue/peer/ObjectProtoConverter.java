@@ -9,7 +9,6 @@ import dev.anvil.catalogue.DeletionRefused;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionResult;
 import dev.anvil.catalogue.DeletionSucceeded;
-import dev.anvil.catalogue.ObjectAttributes;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectCopy;
 import dev.anvil.catalogue.ObjectPart;
@@ -18,7 +17,8 @@ import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.OriginalVersion;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.StoredContent;
-import dev.anvil.catalogue.VersionContent;
+import dev.anvil.catalogue.VersionFingerprint;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.metadata.v1.CommitObjectRequest;
 import dev.anvil.metadata.v1.CommitObjectResponse;
 import dev.anvil.metadata.v1.CopyObjectRequest;
@@ -166,15 +166,15 @@ public final class ObjectProtoConverter {
                 message.getPartCount());
     }
 
-    static dev.anvil.metadata.v1.VersionContent message(VersionContent content) {
+    static dev.anvil.metadata.v1.VersionContent message(VersionFingerprint content) {
         return dev.anvil.metadata.v1.VersionContent.newBuilder()
                 .setEtag(content.etag().value())
                 .setModifiedMillis(content.modified().toEpochMilli())
                 .build();
     }
 
-    public static VersionContent content(dev.anvil.metadata.v1.VersionContent message) {
-        return new VersionContent(new ETag(message.getEtag()), Instant.ofEpochMilli(message.getModifiedMillis()));
+    public static VersionFingerprint content(dev.anvil.metadata.v1.VersionContent message) {
+        return new VersionFingerprint(new ETag(message.getEtag()), Instant.ofEpochMilli(message.getModifiedMillis()));
     }
 
     static DeleteObjectRequest message(BucketId bucket, DeletionRequest deletion) {

@@ -1,7 +1,7 @@
 package dev.anvil.catalogue.peer;
 
-import dev.anvil.catalogue.ReplicationTarget;
-import dev.anvil.catalogue.UnreplicatedVersion;
+import dev.anvil.catalogue.queue.ReplicationTarget;
+import dev.anvil.catalogue.queue.UnreplicatedVersion;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import java.net.URI;

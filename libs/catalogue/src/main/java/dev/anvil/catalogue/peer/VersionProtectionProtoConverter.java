@@ -1,12 +1,12 @@
 package dev.anvil.catalogue.peer;
 
-import dev.anvil.catalogue.Encryption;
-import dev.anvil.catalogue.EncryptionContext;
-import dev.anvil.catalogue.KmsKeyReference;
 import dev.anvil.catalogue.ObjectLockChange;
-import dev.anvil.catalogue.Retention;
-import dev.anvil.catalogue.RetentionMode;
-import dev.anvil.catalogue.VersionProtection;
+import dev.anvil.catalogue.attribute.Encryption;
+import dev.anvil.catalogue.attribute.EncryptionContext;
+import dev.anvil.catalogue.attribute.KmsKeyReference;
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.attribute.RetentionMode;
+import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.metadata.v1.UpdateObjectRequest;
 import dev.anvil.model.TenantId;
 

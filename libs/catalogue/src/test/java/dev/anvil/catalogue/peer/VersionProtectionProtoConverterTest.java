@@ -3,10 +3,10 @@ package dev.anvil.catalogue.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.catalogue.Encryption;
-import dev.anvil.catalogue.EncryptionContext;
-import dev.anvil.catalogue.KmsKeyReference;
-import dev.anvil.catalogue.VersionProtection;
+import dev.anvil.catalogue.attribute.Encryption;
+import dev.anvil.catalogue.attribute.EncryptionContext;
+import dev.anvil.catalogue.attribute.KmsKeyReference;
+import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.model.TenantId;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -196,7 +196,7 @@ public final class Gossip implements AutoCloseable {
     }
 
     /** Delivers the messages of a topic that the validator accepts. */
-    public void subscribe(Topic topic, Validator validator, Subscriber subscriber) throws InterruptedException {
+    public void subscribe(Topic topic, MessageValidator validator, Subscriber subscriber) throws InterruptedException {
         thread.call(() -> {
             router.subscribe(topic, validator);
             subscriptions.put(

@@ -39,7 +39,7 @@ final class GossipRouter {
     private final MessageCache history;
     private final Mesh mesh;
     private final LazyGossip lazyGossip;
-    private final Map<Topic, Validator> validators = new HashMap<>();
+    private final Map<Topic, MessageValidator> validators = new HashMap<>();
 
     GossipRouter(
             PeerId self,
@@ -85,7 +85,7 @@ final class GossipRouter {
         peers.remove(peer);
     }
 
-    void subscribe(Topic topic, Validator validator) {
+    void subscribe(Topic topic, MessageValidator validator) {
         if (validators.putIfAbsent(topic, validator) != null) {
             throw new IllegalStateException("Topic " + topic + " is subscribed to already");
         }
@@ -158,7 +158,7 @@ final class GossipRouter {
             return;
         }
         Topic topic = new Topic(message.getTopic());
-        Validator validator = validators.get(topic);
+        MessageValidator validator = validators.get(topic);
         if (validator == null) {
             counts.count(GossipMetric.DROPPED_NOT_SUBSCRIBED);
         } else if (message.getData().size() > settings.limits().maxMessageBytes()) {
@@ -176,7 +176,12 @@ final class GossipRouter {
     }
 
     private void handleVerified(
-            PeerId via, PeerState state, PeerId author, Topic topic, Validator validator, PublishedMessage message) {
+            PeerId via,
+            PeerState state,
+            PeerId author,
+            Topic topic,
+            MessageValidator validator,
+            PublishedMessage message) {
         if (author.equals(self)) {
             // A message of this host from before a restart, or older than the seen time.
             counts.count(GossipMetric.DUPLICATE);

@@ -24,10 +24,15 @@ final class Dialer {
     private final QuicTransport transport;
     private final QuicLimits limits;
     private final ConnectionTable connections;
-    private final Resolver resolver;
+    private final HostNameResolver resolver;
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT, true);
 
-    Dialer(PeerId self, QuicTransport transport, QuicLimits limits, ConnectionTable connections, Resolver resolver) {
+    Dialer(
+            PeerId self,
+            QuicTransport transport,
+            QuicLimits limits,
+            ConnectionTable connections,
+            HostNameResolver resolver) {
         this.self = self;
         this.transport = transport;
         this.limits = limits;

@@ -58,10 +58,10 @@ public final class Host implements AutoCloseable {
     private volatile boolean closed;
 
     public Host(HostKey key, HostSettings settings) {
-        this(key, settings, InstantSource.system(), Resolver.SYSTEM);
+        this(key, settings, InstantSource.system(), HostNameResolver.SYSTEM);
     }
 
-    Host(HostKey key, HostSettings settings, InstantSource clock, Resolver resolver) {
+    Host(HostKey key, HostSettings settings, InstantSource clock, HostNameResolver resolver) {
         this.key = key;
         this.settings = settings;
         this.connections = new ConnectionTable(new DuplicateConnectionRule(key.peerId()));

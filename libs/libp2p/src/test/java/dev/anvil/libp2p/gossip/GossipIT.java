@@ -39,7 +39,7 @@ final class GossipIT {
         Node(GossipSettings settings) throws Exception {
             gossip = Gossip.startOn(host, settings);
             opened.add(gossip);
-            gossip.subscribe(TOPIC, Validator.ACCEPT_ALL, received::add);
+            gossip.subscribe(TOPIC, MessageValidator.ACCEPT_ALL, received::add);
         }
 
         void dial(Node other) throws Exception {

@@ -87,7 +87,7 @@ final class Network {
 
     Node subscriber(GossipSettings settings) {
         Node node = node(settings);
-        node.router.subscribe(TOPIC, Validator.ACCEPT_ALL);
+        node.router.subscribe(TOPIC, MessageValidator.ACCEPT_ALL);
         return node;
     }
 

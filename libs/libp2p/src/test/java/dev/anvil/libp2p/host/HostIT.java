@@ -197,7 +197,7 @@ final class HostIT {
         Host first = hosts.start(key, TestHosts.settings());
         int port = TestHosts.address(first).port();
         AtomicInteger lookUps = new AtomicInteger();
-        Resolver resolver = name -> {
+        HostNameResolver resolver = name -> {
             switch (lookUps.incrementAndGet()) {
                 case 1 -> throw new UnknownHostException(name);
                 case 2 -> throw new IllegalStateException("injected");

@@ -9,8 +9,8 @@ import dev.anvil.libp2p.Waiting;
 import dev.anvil.libp2p.gossip.Gossip;
 import dev.anvil.libp2p.gossip.GossipMessage;
 import dev.anvil.libp2p.gossip.GossipSettings;
+import dev.anvil.libp2p.gossip.MessageValidator;
 import dev.anvil.libp2p.gossip.Topic;
-import dev.anvil.libp2p.gossip.Validator;
 import dev.anvil.libp2p.host.DialException;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.hostkey.HostKey;
@@ -55,7 +55,7 @@ final class JsInteropIT {
 
     @BeforeEach
     void subscribe() throws InterruptedException {
-        gossip.subscribe(TOPIC, Validator.ACCEPT_ALL, received::add);
+        gossip.subscribe(TOPIC, MessageValidator.ACCEPT_ALL, received::add);
     }
 
     @AfterEach

@@ -30,8 +30,6 @@ public enum RefusalReason {
     INVALID_CHECKSUM(Kind.INVALID, "the checksum of the object does not match"),
     WRONG_SIZE(Kind.INVALID, "the size of the object does not match its parts"),
     ENTITY_TOO_LARGE(Kind.INVALID, "the object is too large"),
-    MALFORMED_XML(Kind.INVALID, "The XML document is malformed, or an element is missing or invalid."),
-    NOT_IMPLEMENTED(Kind.INVALID, "this feature is not implemented"),
     INVALID_REQUEST(Kind.INVALID, "the request is invalid"),
     INVALID_ARGUMENT(Kind.INVALID, "the request conflicts with the stored data"),
     OBJECT_LOCKED(Kind.DENIED, "the version is protected by retention or a legal hold"),

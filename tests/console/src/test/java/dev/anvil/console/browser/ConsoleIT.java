@@ -27,7 +27,7 @@ import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.AppCredentials;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.console.ConsoleApplication;
-import dev.anvil.console.settings.BucketSetting;
+import dev.anvil.console.bucket.BucketSettingDocument;
 import dev.anvil.model.AppPolicy;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -682,7 +682,7 @@ class ConsoleIT {
         link("q3.txt").click();
         assertThat(content().locator("pre")).hasText("fine");
         assertNoChanges();
-        for (BucketSetting setting : BucketSetting.values()) {
+        for (BucketSettingDocument setting : BucketSettingDocument.values()) {
             page.navigate("/buckets/read-only/settings/" + setting.path());
             assertThat(heading("Settings")).isVisible();
             assertNoChanges();

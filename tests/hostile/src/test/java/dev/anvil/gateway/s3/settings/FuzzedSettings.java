@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3.settings;
 
-import dev.anvil.gateway.error.S3ErrorException;
+import dev.anvil.s3.error.S3ErrorException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -1,5 +1,0 @@
-/** Shell completion. */
-@NullMarked
-package dev.anvil.cli.completion;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,121 @@
+package dev.anvil.cli.local;
+
+import dev.anvil.cli.connection.ConnectionOptions;
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.cli.instance.InstanceLock;
+import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.ServiceAddresses;
+import dev.anvil.cli.instance.SupervisorPidFile;
+import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.FailureTolerance;
+import dev.anvil.client.GatewayConnection;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** Determines the state of an instance: its data folder shows whether it runs, and its gateway reports the cluster. */
+final class InstanceStatusReader {
+    static final String READY = "ready";
+
+    private final DataFolder folder;
+
+    InstanceStatusReader(DataFolder folder) {
+        this.folder = folder;
+    }
+
+    InstanceStatus status() throws IOException {
+        OptionalLong pid = InstanceLock.holder(folder);
+        if (pid.isEmpty()) {
+            return SupervisorPidFile.isRunning(folder)
+                    ? InstanceStatus.notReady(folder.toString(), "restarting after a crash", pid, Optional.empty())
+                    : InstanceStatus.stopped(folder.toString());
+        }
+        if (!Files.exists(folder.pid()) || !Files.exists(folder.env())) {
+            return InstanceStatus.notReady(
+                    folder.toString(),
+                    "starting or stopping",
+                    pid,
+                    LastWarning.in(folder.log(), startOf(pid.getAsLong())));
+        }
+        EnvFile env = EnvFile.read(folder.env());
+        // A node without a gateway cannot report the cluster, and one without an access key cannot be asked.
+        boolean hasView = env.get(InstanceVariableNames.ENDPOINT).isPresent()
+                && env.get(InstanceVariableNames.ACCESS_KEY_ID).isPresent();
+        Optional<ClusterInfo> view = hasView ? fetchView() : Optional.empty();
+        List<InstanceStatus.Drive> drives =
+                view.map(InstanceStatusReader::drives).orElse(List.of());
+        Optional<FailureTolerance> tolerance = view.flatMap(cluster -> FailureTolerance.of(cluster.nodes()));
+        InstanceHealth health =
+                InstanceHealth.fetch(env.get(InstanceVariableNames.MANAGEMENT).orElse(""));
+        return new InstanceStatus(
+                true,
+                view.isPresent() || !hasView ? READY : "not responding",
+                pid.getAsLong(),
+                folder.toString(),
+                env.get(InstanceVariableNames.ENDPOINT).orElse(""),
+                env.get(InstanceVariableNames.S3_ENDPOINT).orElse(""),
+                env.get(InstanceVariableNames.MANAGEMENT).orElse(""),
+                env.get(InstanceVariableNames.REGION).orElse(""),
+                view.map(ClusterInfo::clusterAddress)
+                        .filter(address -> !address.isEmpty())
+                        .or(() -> env.get(InstanceVariableNames.CLUSTER))
+                        .orElse(""),
+                services(view, health),
+                health.tasks(),
+                health.memory(),
+                view.map(ClusterInfo::nodes).orElse(List.of()),
+                drives,
+                tolerance.map(FailureTolerance::scheme).orElse(InstanceStatus.UNKNOWN),
+                tolerance.map(FailureTolerance::drives).orElse(0),
+                tolerance.map(FailureTolerance::nodes).orElse(0),
+                health.coder(),
+                Stream.concat(view.map(ClusterInfo::warnings).orElse(List.of()).stream(), health.warnings().stream())
+                        .toList());
+    }
+
+    private static Instant startOf(long pid) {
+        return ProcessHandle.of(pid)
+                .flatMap(process -> process.info().startInstant())
+                .orElse(Instant.EPOCH);
+    }
+
+    private Optional<ClusterInfo> fetchView() {
+        try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
+            return Optional.of(server.administration().clusterView());
+        } catch (StatusRuntimeException _) {
+            return Optional.empty();
+        }
+    }
+
+    private List<InstanceStatus.Service> services(Optional<ClusterInfo> view, InstanceHealth health)
+            throws IOException {
+        if (!Files.exists(folder.services())) {
+            return List.of();
+        }
+        // The service that owns the management port is not in its own list.
+        String defaultState = view.isPresent() || !health.services().isEmpty() ? "up" : "unknown";
+        return ServiceAddresses.of(EnvFile.read(folder.services())).addresses().entrySet().stream()
+                .map(entry -> new InstanceStatus.Service(
+                        entry.getKey(), entry.getValue(), health.services().getOrDefault(entry.getKey(), defaultState)))
+                .toList();
+    }
+
+    private static List<InstanceStatus.Drive> drives(ClusterInfo view) {
+        return view.nodes().stream()
+                .flatMap(node -> node.drives().stream()
+                        .map(drive -> new InstanceStatus.Drive(
+                                "",
+                                node.address(),
+                                drive.driveId(),
+                                drive.state(),
+                                drive.capacityBytes(),
+                                drive.usedBytes())))
+                .toList();
+    }
+}

@@ -1,0 +1,132 @@
+package dev.anvil.cli.minio;
+
+import com.google.gson.JsonElement;
+import dev.anvil.client.AdminServiceClient;
+import dev.anvil.client.Json;
+import dev.anvil.client.QuotaUpdate;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Creates a bucket of MinIO in Anvil, with its settings. The import marks it with a tag and changes only marked
+ * buckets, because applications may use the others already.
+ */
+final class BucketSettingsImport {
+    private static final String MARK = "anvil-import";
+    private static final String MARK_ELEMENT = "<Tag><Key>" + MARK + "</Key><Value>running</Value></Tag>";
+    private static final List<String> COPIED = List.of("encryption", "policy", "object-lock");
+
+    private final S3Store minio;
+    private final S3Store anvil;
+    private final String bucket;
+    private final List<String> problems;
+
+    /** @param problems receives the settings that cannot be copied */
+    BucketSettingsImport(S3Store minio, S3Store anvil, String bucket, List<String> problems) {
+        this.minio = minio;
+        this.anvil = anvil;
+        this.bucket = bucket;
+        this.problems = problems;
+    }
+
+    /** Returns whether the bucket can be imported. Otherwise it contains objects of applications. */
+    boolean prepare(boolean again) throws IOException, InterruptedException {
+        boolean exists = anvil.find(StoreRequest.of("HEAD", bucket)).isPresent();
+        if (!exists) {
+            anvil.send(StoreRequest.of("PUT", bucket)
+                    .with(hasObjectLock() ? Map.of("x-amz-bucket-object-lock-enabled", "true") : Map.of()));
+        } else if (!again
+                && !find(anvil, "tagging").orElse("").contains(MARK)
+                && !new VersionListing(anvil, bucket).next().isEmpty()) {
+            return false;
+        }
+        String tagging = find(minio, "tagging").orElse("<Tagging><TagSet></TagSet></Tagging>");
+        anvil.send(put("tagging"), tagging.replace("</TagSet>", MARK_ELEMENT + "</TagSet>"));
+        if (!versioning().isEmpty()) {
+            anvil.send(put("versioning"), versioning("Enabled"));
+        }
+        COPIED.forEach(setting -> copy(setting, ""));
+        // Lifecycle rules are disabled until the end, because their deletions would look like those of applications.
+        copy("lifecycle", "Disabled");
+        if (find(minio, "notification").orElse("").contains("<Event>")) {
+            problems.add("bucket " + bucket + ": notifications; see docs/operations/notifications.md");
+        }
+        return true;
+    }
+
+    boolean hasObjectLock() throws IOException, InterruptedException {
+        return find(minio, "object-lock").isPresent();
+    }
+
+    private String versioning() throws IOException, InterruptedException {
+        return Xml.text(find(minio, "versioning").orElse(""), "Status").orElse("");
+    }
+
+    private static String versioning(String status) {
+        return "<VersioningConfiguration><Status>" + status + "</Status></VersioningConfiguration>";
+    }
+
+    private StoreRequest put(String setting) {
+        return StoreRequest.of("PUT", bucket).with(setting, "");
+    }
+
+    private Optional<String> find(S3Store store, String setting) throws IOException, InterruptedException {
+        return store.find(StoreRequest.of("GET", bucket).with(setting, ""));
+    }
+
+    /** @param status replaces that of the rules, unless it is empty */
+    private void copy(String setting, String status) {
+        try {
+            Optional<String> document = find(minio, setting);
+            if (document.isPresent()) {
+                anvil.send(
+                        put(setting),
+                        status.isEmpty()
+                                ? document.get()
+                                : document.get()
+                                        .replace("<Status>Enabled</Status>", "<Status>" + status + "</Status>"));
+            } else if (find(anvil, setting).isPresent()) {
+                // It was deleted in MinIO since the last import, for example to close a public bucket.
+                anvil.send(StoreRequest.of("DELETE", bucket).with(setting, ""));
+            }
+        } catch (IOException e) {
+            problems.add("bucket " + bucket + ": " + setting + ": " + e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void copyQuota(AdminServiceClient server) throws IOException, InterruptedException {
+        JsonElement bytes = Json.parseObject(
+                        minio.send(new StoreRequest("GET", "/minio/admin/v3/get-bucket-quota").with("bucket", bucket))
+                                .body())
+                .get("quota");
+        if (bytes != null && bytes.getAsLong() > 0) {
+            var _ = server.updateBucket(bucket, new QuotaUpdate(OptionalLong.of(bytes.getAsLong()), null));
+        }
+    }
+
+    /** Copies the settings that would have disturbed the import, and removes the mark. */
+    void finish(AdminServiceClient server) throws IOException, InterruptedException {
+        copy("lifecycle", "");
+        copyQuota(server);
+        if (versioning().equals("Suspended")) {
+            try {
+                anvil.send(put("versioning"), versioning("Suspended"));
+            } catch (StoreFailure e) {
+                problems.add("bucket " + bucket + ": its versioning is still enabled, because objects were copied"
+                        + " in the last minutes. Suspend it later: aws s3api put-bucket-versioning --bucket " + bucket
+                        + " --versioning-configuration Status=Suspended");
+            }
+        }
+        Optional<String> tagging = find(minio, "tagging");
+        if (tagging.isPresent()) {
+            anvil.send(put("tagging"), tagging.get());
+        } else {
+            anvil.send(StoreRequest.of("DELETE", bucket).with("tagging", ""));
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package dev.anvil.console.iam;
+
+import dev.anvil.client.XmlResponseElement;
+import java.time.Instant;
+
+/**
+ * A policy that can be attached to several identities.
+ *
+ * @param attachments the number of identities that it is attached to
+ */
+public record ManagedPolicyInfo(
+        String name, String arn, String description, String version, int attachments, Instant updated) {
+    static ManagedPolicyInfo of(XmlResponseElement element) {
+        return new ManagedPolicyInfo(
+                element.text("PolicyName"),
+                element.text("Arn"),
+                element.text("Description"),
+                element.text("DefaultVersionId"),
+                Integer.parseInt(element.text("AttachmentCount")),
+                element.time("UpdateDate"));
+    }
+
+    /** Returns whether the policy exists in every account and cannot be changed. */
+    public boolean predefined() {
+        return isPredefined(arn);
+    }
+
+    static boolean isPredefined(String arn) {
+        return arn.startsWith("arn:aws:iam::aws:");
+    }
+}

@@ -1,0 +1,310 @@
+package dev.anvil.console.preview.parquet;
+
+import dev.anvil.console.preview.ByteRangeReader;
+import io.airlift.compress.v3.lz4.Lz4JavaDecompressor;
+import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
+import io.airlift.compress.v3.zstd.ZstdJavaDecompressor;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values of one column at the beginning of a file, from the first <a
+ * href="https://parquet.apache.org/docs/file-format/data-pages/">data page</a> and its dictionary.
+ */
+final class FirstPageDecoder {
+    /** Most pages are small, and most of the others have 1 MiB. */
+    private static final List<Integer> READ_BYTES = List.of(64 << 10, 3 << 19);
+
+    private static final int MAX_BYTES = READ_BYTES.getLast();
+    private static final int MAX_HEADER_BYTES = 64 << 10;
+
+    /** The maximum number of list elements in all shown rows together. */
+    private static final int MAX_ELEMENTS = 20_000;
+
+    private static final int MAX_DICTIONARY = 50_000;
+
+    private static final int DATA_PAGE = 0;
+    private static final int DICTIONARY_PAGE = 2;
+    private static final int DATA_PAGE_V2 = 3;
+    private static final int PLAIN = 0;
+    private static final int PLAIN_DICTIONARY = 2;
+    private static final int RLE = 3;
+    private static final int RLE_DICTIONARY = 8;
+    private static final int BOOLEAN = 0;
+
+    private final ParquetColumn column;
+    private final int codec;
+    private final int rows;
+    private @Nullable ByteBuffer dictionary;
+
+    private FirstPageDecoder(ParquetColumn column, int codec, int rows) {
+        this.column = column;
+        this.codec = codec;
+        this.rows = rows;
+    }
+
+    /**
+     * Returns the first rows as text.
+     *
+     * @param chunk the ColumnMetaData of the column
+     * @param rows the number of rows, unless there are fewer
+     * @throws RuntimeException if the column is damaged or has an encoding that is not supported
+     */
+    static List<String> read(ByteRangeReader file, ThriftStruct chunk, ParquetColumn column, int rows)
+            throws IOException {
+        long start = chunk.number(11) > 0 ? Math.min(chunk.number(11), chunk.number(9)) : chunk.number(9);
+        if (column.maxRepetition() > 1) {
+            throw new IllegalArgumentException("lists of lists are not supported");
+        }
+        for (int bytes : READ_BYTES) {
+            try {
+                return new FirstPageDecoder(column, chunk.integer(4), rows)
+                        .pages(file.read(start, (int) Math.min(chunk.number(7), bytes)));
+            } catch (BufferUnderflowException e) {
+                if (chunk.number(7) <= bytes) {
+                    throw e;
+                }
+                // The first page is larger.
+                continue;
+            }
+        }
+        throw new IllegalArgumentException("the first page is too large");
+    }
+
+    private List<String> pages(byte[] chunk) {
+        ByteBuffer in = ByteBuffer.wrap(chunk).order(ByteOrder.LITTLE_ENDIAN);
+        while (true) {
+            ByteBuffer head = in.slice(in.position(), Math.min(in.remaining(), MAX_HEADER_BYTES));
+            ThriftStruct header = ThriftStruct.read(head);
+            in.position(in.position() + head.position());
+            ByteBuffer page = slice(in, header.integer(3));
+            switch (header.integer(1)) {
+                case DICTIONARY_PAGE -> {
+                    if (dictionary != null) {
+                        throw new IllegalArgumentException("the column has two dictionaries");
+                    }
+                    dictionary = decompress(page, header.integer(2));
+                }
+                case DATA_PAGE_V2 -> {
+                    return readPageV2(page, header);
+                }
+                case DATA_PAGE -> {
+                    return readPageV1(decompress(page, header.integer(2)), header.struct(5));
+                }
+                default -> throw new IllegalArgumentException("unexpected page");
+            }
+        }
+    }
+
+    private List<String> readPageV1(ByteBuffer page, ThriftStruct header) {
+        int count = limit(header.integer(1));
+        int[] repetitions = column.maxRepetition() == 0
+                ? new int[count]
+                : integers(slice(page, page.getInt()), width(column.maxRepetition()), count);
+        int[] definitions = column.maxDefinition() == 0
+                ? new int[count]
+                : integers(slice(page, page.getInt()), width(column.maxDefinition()), count);
+        return rows(repetitions, definitions, page, header.integer(2), count < header.integer(1));
+    }
+
+    private List<String> readPageV2(ByteBuffer page, ThriftStruct outer) {
+        ThriftStruct header = outer.struct(8);
+        int count = limit(header.integer(1));
+        ByteBuffer repetition = slice(page, header.integer(6));
+        ByteBuffer definition = slice(page, header.integer(5));
+        int size = outer.integer(2) - header.integer(6) - header.integer(5);
+        boolean compressed = !header.has(7) || header.number(7) == 1;
+        return rows(
+                integers(repetition, width(column.maxRepetition()), count),
+                integers(definition, width(column.maxDefinition()), count),
+                compressed ? decompress(page, size) : page,
+                header.integer(4),
+                count < header.integer(1));
+    }
+
+    /**
+     * @param repetitions for each value 0 if it starts a row
+     * @param definitions for each value how many of its optional ancestors and itself exist
+     * @param more whether the page contains more values, so that the last row may be incomplete
+     */
+    private List<String> rows(int[] repetitions, int[] definitions, ByteBuffer in, int encoding, boolean more) {
+        int present = 0;
+        for (int definition : definitions) {
+            present += definition == column.maxDefinition() ? 1 : 0;
+        }
+        if (repetitions.length == 0 || repetitions[0] != 0) {
+            throw new IllegalArgumentException("the page does not start with a row");
+        }
+        List<String> values = values(in, encoding, present);
+        List<List<String>> found = new ArrayList<>();
+        int next = 0;
+        for (int i = 0; i < definitions.length; i++) {
+            if (repetitions[i] == 0) {
+                found.add(new ArrayList<>());
+            }
+            if (definitions[i] == column.maxDefinition()) {
+                found.getLast().add(values.get(next++));
+            } else if (column.maxRepetition() > 0 && definitions[i] >= column.elementDefinition()) {
+                found.getLast().add("null");
+            }
+        }
+        if (more && column.maxRepetition() > 0) {
+            found.removeLast();
+        }
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException("the first row is too long");
+        }
+        return found.stream().limit(rows).map(this::text).toList();
+    }
+
+    private String text(List<String> row) {
+        String text = column.maxRepetition() > 0 && !row.isEmpty()
+                ? row.subList(0, Math.min(row.size(), ParquetColumn.MAX_TEXT)).toString()
+                : String.join("", row);
+        return text.length() > ParquetColumn.MAX_TEXT ? text.substring(0, ParquetColumn.MAX_TEXT) + "…" : text;
+    }
+
+    /** Returns how many values of a page are decoded. */
+    private int limit(int values) {
+        return Math.min(values, column.maxRepetition() > 0 ? MAX_ELEMENTS : rows);
+    }
+
+    private List<String> values(ByteBuffer in, int encoding, int count) {
+        if (count == 0) {
+            return List.of();
+        }
+        if (encoding == PLAIN_DICTIONARY || encoding == RLE_DICTIONARY) {
+            int[] indices = integers(in, in.get(), count);
+            int largest = -1;
+            for (int index : indices) {
+                largest = Math.max(largest, index);
+            }
+            if (largest >= MAX_DICTIONARY) {
+                throw new IllegalArgumentException("the dictionary is too large");
+            }
+            if (dictionary == null) {
+                throw new IllegalArgumentException("the column has no dictionary");
+            }
+            List<String> entries = plain(dictionary, largest + 1);
+            List<String> values = new ArrayList<>(count);
+            for (int index : indices) {
+                values.add(entries.get(index));
+            }
+            return values;
+        }
+        if (column.element().integer(1) == BOOLEAN && (encoding == PLAIN || encoding == RLE)) {
+            int[] bits = encoding == RLE ? integers(slice(in, in.getInt()), 1, count) : packed(in, 1, count);
+            List<String> values = new ArrayList<>(count);
+            for (int bit : bits) {
+                values.add(Boolean.toString(bit == 1));
+            }
+            return values;
+        }
+        if (encoding != PLAIN) {
+            throw new IllegalArgumentException("the encoding " + encoding + " is not supported");
+        }
+        return plain(in, count);
+    }
+
+    private List<String> plain(ByteBuffer in, int count) {
+        List<String> values = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            values.add(column.read(in));
+        }
+        return values;
+    }
+
+    /**
+     * Decodes the <a href="https://parquet.apache.org/docs/file-format/data-pages/encodings/#RLE">hybrid of run-length
+     * encoding and bit-packing</a>.
+     */
+    private static int[] integers(ByteBuffer in, int width, int count) {
+        int[] integers = new int[count];
+        if (width == 0) {
+            return integers;
+        }
+        for (int i = 0; i < count; ) {
+            long head = ThriftStruct.unsigned(in);
+            long run = Math.min(head >>> 1, count);
+            int length = (int) Math.min(count - i, (head & 1) == 0 ? run : run * 8);
+            if (length <= 0) {
+                throw new IllegalArgumentException("a run of values is empty");
+            }
+            if ((head & 1) == 0) {
+                int value = packed(in, (width + 7) / 8 * 8, 1)[0];
+                Arrays.fill(integers, i, i + length, value);
+            } else {
+                System.arraycopy(packed(in, width, length), 0, integers, i, length);
+            }
+            i += length;
+        }
+        return integers;
+    }
+
+    /** Reads integers of a few bits each, the lowest bit first. */
+    private static int[] packed(ByteBuffer in, int width, int count) {
+        if (width < 0 || width > Integer.SIZE) {
+            throw new IllegalArgumentException("integers of " + width + " bits");
+        }
+        int[] integers = new int[count];
+        long bits = 0;
+        int available = 0;
+        for (int i = 0; i < count; i++) {
+            for (; available < width; available += Byte.SIZE) {
+                bits |= (in.get() & 0xffL) << available;
+            }
+            integers[i] = (int) (bits & ((1L << width) - 1));
+            bits >>>= width;
+            available -= width;
+        }
+        return integers;
+    }
+
+    private static int width(int largest) {
+        return Integer.SIZE - Integer.numberOfLeadingZeros(largest);
+    }
+
+    private static ByteBuffer slice(ByteBuffer in, int length) {
+        if (length < 0 || length > in.remaining()) {
+            throw new BufferUnderflowException();
+        }
+        ByteBuffer slice = in.slice(in.position(), length).order(ByteOrder.LITTLE_ENDIAN);
+        in.position(in.position() + length);
+        return slice;
+    }
+
+    private ByteBuffer decompress(ByteBuffer page, int size) {
+        if (size < 0 || size > MAX_BYTES) {
+            throw new IllegalArgumentException("the page is too large");
+        }
+        byte[] content = new byte[size];
+        int from = page.arrayOffset() + page.position();
+        int length = page.remaining();
+        switch (codec) {
+            case 0 -> page.get(content);
+            case 1 -> new SnappyJavaDecompressor().decompress(page.array(), from, length, content, 0, size);
+            case 2 -> {
+                try (var gzip = new GZIPInputStream(new ByteArrayInputStream(page.array(), from, length))) {
+                    if (gzip.readNBytes(content, 0, size) < size) {
+                        throw new IllegalArgumentException("the page is shorter than declared");
+                    }
+                } catch (IOException | StackOverflowError e) {
+                    // GZIPInputStream calls itself for each part of a file that consists of several ones.
+                    throw new IllegalArgumentException("the page is damaged", e);
+                }
+            }
+            case 6 -> new ZstdJavaDecompressor().decompress(page.array(), from, length, content, 0, size);
+            case 7 -> new Lz4JavaDecompressor().decompress(page.array(), from, length, content, 0, size);
+            default -> throw new IllegalArgumentException("the compression " + codec + " is not supported");
+        }
+        return ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
+    }
+}

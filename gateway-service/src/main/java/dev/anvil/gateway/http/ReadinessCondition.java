@@ -1,0 +1,15 @@
+package dev.anvil.gateway.http;
+
+import java.util.Optional;
+
+/** A condition for serving requests. It is evaluated often, so it must return immediately. */
+@FunctionalInterface
+public interface ReadinessCondition {
+    /** Describes the problem, or returns empty. */
+    Optional<String> problem();
+
+    /** Describes what operators should know although requests can be served, or returns empty. */
+    default Optional<String> warning() {
+        return Optional.empty();
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Admission of requests: the rate of each app, and the number and speed of concurrent transfers. Each gateway counts
- * separately.
- */
-@NullMarked
-package dev.anvil.gateway.pace;
-
-import org.jspecify.annotations.NullMarked;

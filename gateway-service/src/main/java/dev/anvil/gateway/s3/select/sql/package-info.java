@@ -1,9 +1,0 @@
-/**
- * The SQL dialect of S3 Select: parser and evaluation. An expression is parsed to a {@link
- * dev.anvil.gateway.s3.select.sql.Query}, which is then applied to one {@link dev.anvil.gateway.s3.select.sql.Row}
- * after the other.
- */
-@NullMarked
-package dev.anvil.gateway.s3.select.sql;
-
-import org.jspecify.annotations.NullMarked;

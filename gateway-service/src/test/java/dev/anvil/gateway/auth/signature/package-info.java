@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.auth.signature;
-
-import org.jspecify.annotations.NullMarked;

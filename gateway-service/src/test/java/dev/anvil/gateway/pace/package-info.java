@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.pace;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.wire;
-
-import org.jspecify.annotations.NullMarked;

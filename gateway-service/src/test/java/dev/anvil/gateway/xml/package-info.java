@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.xml;
-
-import org.jspecify.annotations.NullMarked;

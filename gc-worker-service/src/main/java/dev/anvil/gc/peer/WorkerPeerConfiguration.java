@@ -1,0 +1,165 @@
+package dev.anvil.gc.peer;
+
+import dev.anvil.blob.BlobIoFactory;
+import dev.anvil.blob.BlobIoSettings;
+import dev.anvil.blob.BlobIoStatistics;
+import dev.anvil.blob.BlobRepairer;
+import dev.anvil.blob.BufferPool;
+import dev.anvil.blob.CodingKernelSettingParser;
+import dev.anvil.blob.DrivesClient;
+import dev.anvil.blob.peer.DriveAddresses;
+import dev.anvil.blob.peer.GrpcDrivesClient;
+import dev.anvil.catalogue.peer.CatalogueStampCache;
+import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
+import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
+import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.gc.audit.DrivesInUseReporter;
+import dev.anvil.gc.audit.ShardPlacementClient;
+import dev.anvil.gc.blob.BlobCatalogue;
+import dev.anvil.gc.blob.DrivesDeclaredLost;
+import dev.anvil.gc.expire.BucketContentsClient;
+import dev.anvil.model.NodeId;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.MembershipLink;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
+import io.grpc.ManagedChannel;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Creates the clients of the other services. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties({WorkerCatalogueSettings.class, ErasureCoderSettings.class})
+class WorkerPeerConfiguration {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerPeerConfiguration.class);
+    /** Deletions must not rely on an outdated epoch. Without a recent one the worker does nothing. */
+    private static final Duration MAX_STAMP_AGE = Duration.ofSeconds(1);
+
+    /** The id of this worker, new for each process because workers keep no state. */
+    @Bean
+    NodeId workerId() {
+        return NodeId.create();
+    }
+
+    @Bean
+    WorkerAnnouncementSource workerAnnouncementSource(NodeId workerId) {
+        return new WorkerAnnouncementSource(workerId);
+    }
+
+    @Bean(destroyMethod = "shutdownNow")
+    ManagedChannel metadataChannel(ServiceChannelFactory channels, WorkerCatalogueSettings settings) {
+        return channels.open(settings.hosts());
+    }
+
+    @Bean
+    GrpcTaskQueueClient taskQueue(ManagedChannel metadataChannel, NodeId workerId, WorkerCatalogueSettings settings) {
+        return new GrpcTaskQueueClient(metadataChannel, workerId, settings.regionName());
+    }
+
+    @Bean
+    BlobCatalogue catalogue(ManagedChannel metadataChannel) {
+        return new GrpcBlobCatalogue(metadataChannel);
+    }
+
+    @Bean
+    BucketContentsClient bucketContents(ManagedChannel metadataChannel) {
+        return new GrpcBucketContentsClient(
+                metadataChannel, new GrpcObjectCatalogue(metadataChannel), new GrpcUploadCatalogue(metadataChannel));
+    }
+
+    @Bean
+    ShardPlacementClient placements(ManagedChannel metadataChannel) {
+        return new GrpcShardPlacementClient(metadataChannel);
+    }
+
+    @Bean
+    DrivesInUseReporter lostDriveReporter(MembershipLink membership, ServiceChannelFactory channels) {
+        return new GrpcUsedDrivesReporter(membership::connectedTo, channels::open);
+    }
+
+    @Bean
+    CatalogueStampCache catalogueStamp(ManagedChannel metadataChannel, InstantSource clock) {
+        return new CatalogueStampCache(metadataChannel, clock);
+    }
+
+    @Bean
+    DriveAddresses driveAddresses(MembershipLink membership) {
+        return drive -> membership
+                .current()
+                .nodeOf(drive)
+                .filter(node -> node.state().mayAnswer())
+                .map(NodeView::address);
+    }
+
+    @Bean
+    DrivesDeclaredLost decommissionedDrives(MembershipLink membership) {
+        return drive -> {
+            ClusterView view = membership.current();
+            // A drive that was declared lost, but is served by a live node, was put into another machine.
+            return view.nodeOf(drive)
+                    .map(node -> node.state() == NodeState.DECOMMISSIONED)
+                    .orElseGet(() -> view.givenUp().contains(drive));
+        };
+    }
+
+    @Bean
+    BufferPool bufferPool(MemoryBudget memory) {
+        return new BufferPool(
+                memory.openShare("repair-buffers", MemoryArea.HEAP, 3).maxBytes());
+    }
+
+    @Bean
+    DrivesClient drives(
+            ServiceChannelFactory channels,
+            DriveAddresses addresses,
+            BufferPool buffers,
+            CatalogueStampCache catalogueStamp) {
+        return new GrpcDrivesClient(
+                channels,
+                addresses,
+                BlobIoSettings.DEFAULT,
+                buffers,
+                () -> Optional.of(catalogueStamp.notOlderThan(MAX_STAMP_AGE)));
+    }
+
+    @Bean
+    GrpcDriveContentsClient driveContents(
+            ServiceChannelFactory channels, DriveAddresses addresses, CatalogueStampCache catalogueStamp) {
+        return new GrpcDriveContentsClient(channels, addresses, () -> catalogueStamp.notOlderThan(MAX_STAMP_AGE));
+    }
+
+    @Bean
+    ErasureCoderFactory erasureCoding(ErasureCoderSettings settings) {
+        ErasureCoderFactory coding = CodingKernelSettingParser.coding(settings.coder());
+        LOG.info("Erasure coder: {}: {}", coding.name(), coding.explanation());
+        return coding;
+    }
+
+    @Bean
+    BlobIoFactory blobIo(DrivesClient drives, ErasureCoderFactory coding, BufferPool buffers, InstantSource clock) {
+        return new BlobIoFactory(drives, coding, BlobIoSettings.DEFAULT, buffers, clock);
+    }
+
+    @Bean
+    BlobRepairer blobRepairer(BlobIoFactory blobs) {
+        return blobs.repairer();
+    }
+
+    @Bean
+    MeterBinder repairMeters(BlobIoFactory blobs) {
+        return registry -> FunctionCounter.builder("anvil.repair.shards", blobs.statistics(), BlobIoStatistics::rebuilt)
+                .description("Reconstructed shards")
+                .register(registry);
+    }
+}

@@ -1,0 +1,114 @@
+package dev.anvil.blob.peer;
+
+import dev.anvil.blob.BlobIoSettings;
+import dev.anvil.blob.BufferPool;
+import dev.anvil.blob.DrivesClient;
+import dev.anvil.blob.ShardDeletionReason;
+import dev.anvil.blob.ShardException;
+import dev.anvil.blob.ShardFailure;
+import dev.anvil.blob.ShardRead;
+import dev.anvil.blob.ShardUnitRange;
+import dev.anvil.blob.ShardWriter;
+import dev.anvil.model.CatalogueStamp;
+import dev.anvil.model.DriveId;
+import dev.anvil.model.ShardId;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.setting.HostPort;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Keeps one connection per drive in use, at its current address according to the membership service. */
+public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
+    private final ServiceChannelFactory channels;
+    private final DriveAddresses addresses;
+    private final DriveMethodDescriptors remoteMethods;
+    private final DriveMethodDescriptors localMethods;
+    private final Duration writeTimeout;
+    private final Supplier<Optional<CatalogueStamp>> catalogue;
+    private final Map<DriveId, DriveLink> links = new ConcurrentHashMap<>();
+
+    /**
+     * @param buffers the pool to which readers of these drives return their buffers
+     * @param catalogue the catalogue that owns the shards; empty if it is not known yet, and then drives do not check
+     * it
+     */
+    public GrpcDrivesClient(
+            ServiceChannelFactory channels,
+            DriveAddresses addresses,
+            BlobIoSettings settings,
+            BufferPool buffers,
+            Supplier<Optional<CatalogueStamp>> catalogue) {
+        this.channels = channels;
+        this.addresses = addresses;
+        this.catalogue = catalogue;
+        this.writeTimeout = settings.writeTimeout();
+        this.remoteMethods = new DriveMethodDescriptors(buffers, false);
+        this.localMethods = new DriveMethodDescriptors(buffers, true);
+    }
+
+    @Override
+    public boolean isLikelyReachable(DriveId drive) {
+        DriveLink known = links.get(drive);
+        return (known == null || known.isLikelyReachable()) && addresses.isUp(drive);
+    }
+
+    @Override
+    public void resetFailures(DriveId drive) {
+        DriveLink known = links.get(drive);
+        if (known != null) {
+            known.resetFailures();
+        }
+    }
+
+    @Override
+    public ShardWriter write(DriveId drive, ShardId shard, Duration timeout) {
+        return new GrpcShardWriter(link(drive).writeStream(timeout), shard, writeTimeout);
+    }
+
+    @Override
+    public ShardRead read(ShardUnitRange range, ShardRead.Listener listener) {
+        try {
+            return link(range.shard().drive()).read(range, listener);
+        } catch (ShardException e) {
+            listener.onFailure(e);
+            return FailedShardRead.INSTANCE;
+        }
+    }
+
+    @Override
+    public void delete(DriveId drive, List<ShardId> shards, ShardDeletionReason reason, Duration timeout) {
+        link(drive).delete(shards, reason, timeout);
+    }
+
+    private DriveLink link(DriveId drive) {
+        HostPort address = addresses
+                .addressOf(drive)
+                .orElseThrow(() ->
+                        new ShardException(ShardFailure.UNREACHABLE, "drive " + drive + " belongs to no known node"));
+        DriveLink known = links.get(drive);
+        if (known != null && known.address().equals(address)) {
+            return known;
+        }
+        // If a drive has moved to another node, its connection is replaced and calls on the old one fail.
+        return links.compute(drive, (_, old) -> {
+            if (old != null && old.address().equals(address)) {
+                return old;
+            }
+            if (old != null) {
+                old.close();
+            }
+            DriveMethodDescriptors methods = channels.isLocal(address) ? localMethods : remoteMethods;
+            return new DriveLink(drive, address, channels.openForData(address), methods, catalogue);
+        });
+    }
+
+    @Override
+    public void close() {
+        links.values().forEach(DriveLink::close);
+        links.clear();
+    }
+}

@@ -1,4 +1,0 @@
-package dev.anvil.catalogue;
-
-/** An entry of a listing: a version, or a common prefix. */
-public sealed interface ListEntry permits ObjectSummary, CommonPrefix {}

@@ -1,7 +1,0 @@
-package dev.anvil.catalogue;
-
-/** The mode of a retention: governance can be bypassed with a special permission, compliance cannot. */
-public enum RetentionMode {
-    GOVERNANCE,
-    COMPLIANCE
-}

@@ -1,7 +1,0 @@
-package dev.anvil.catalogue;
-
-import dev.anvil.model.BucketId;
-import dev.anvil.model.ObjectKey;
-
-/** Identifies the upload of a request. The id is only valid together with its bucket and key. */
-public record UploadRef(BucketId bucket, ObjectKey key, UploadId id) {}

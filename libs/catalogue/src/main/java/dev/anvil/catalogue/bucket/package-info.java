@@ -1,0 +1,5 @@
+/** Buckets and their settings. */
+@NullMarked
+package dev.anvil.catalogue.bucket;
+
+import org.jspecify.annotations.NullMarked;

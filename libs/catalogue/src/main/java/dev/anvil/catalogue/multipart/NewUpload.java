@@ -1,0 +1,33 @@
+package dev.anvil.catalogue.multipart;
+
+import dev.anvil.catalogue.OriginalVersion;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.model.AppId;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.Checksum;
+import dev.anvil.model.ObjectKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The properties of a multipart upload to be created.
+ *
+ * @param original null if the object will not be a replica
+ */
+public record NewUpload(
+        BucketId bucket,
+        ObjectKey key,
+        ObjectAttributes attributes,
+        Checksum.@Nullable Algorithm checksumAlgorithm,
+        boolean fullObjectChecksum,
+        @Nullable AppId initiatedBy,
+        @Nullable OriginalVersion original) {
+    public NewUpload(
+            BucketId bucket,
+            ObjectKey key,
+            ObjectAttributes attributes,
+            Checksum.@Nullable Algorithm checksumAlgorithm,
+            boolean fullObjectChecksum,
+            @Nullable AppId initiatedBy) {
+        this(bucket, key, attributes, checksumAlgorithm, fullObjectChecksum, initiatedBy, null);
+    }
+}

@@ -1,0 +1,13 @@
+package dev.anvil.catalogue.multipart;
+
+import dev.anvil.catalogue.StoredContent;
+
+/** A part to be added to an upload. It replaces a part with the same number. */
+public record PartCommit(UploadRef upload, int number, StoredContent content) {
+    public PartCommit {
+        if (number < 1 || number > UploadCatalogue.MAX_PARTS) {
+            throw new IllegalArgumentException(
+                    "a part number must be from 1 to " + UploadCatalogue.MAX_PARTS + ", not " + number);
+        }
+    }
+}

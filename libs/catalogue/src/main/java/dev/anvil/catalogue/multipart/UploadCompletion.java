@@ -1,0 +1,42 @@
+package dev.anvil.catalogue.multipart;
+
+import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.model.AppId;
+import dev.anvil.model.VersionId;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The completion of an upload with these parts in this order.
+ *
+ * @param size the expected size of the object, if the client sent it
+ * @param originalModified the time of the original if the object is a replica, or null
+ */
+public record UploadCompletion(
+        UploadRef upload,
+        VersionId version,
+        List<CompletedPart> parts,
+        Preconditions preconditions,
+        List<StoredChecksum> checksums,
+        OptionalLong size,
+        @Nullable AppId writtenBy,
+        @Nullable Instant originalModified) {
+    public UploadCompletion(
+            UploadRef upload,
+            VersionId version,
+            List<CompletedPart> parts,
+            Preconditions preconditions,
+            List<StoredChecksum> checksums,
+            OptionalLong size,
+            @Nullable AppId writtenBy) {
+        this(upload, version, parts, preconditions, checksums, size, writtenBy, null);
+    }
+
+    public UploadCompletion {
+        parts = List.copyOf(parts);
+        checksums = List.copyOf(checksums);
+    }
+}

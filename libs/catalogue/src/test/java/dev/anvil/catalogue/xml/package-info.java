@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.catalogue.xml;
-
-import org.jspecify.annotations.NullMarked;

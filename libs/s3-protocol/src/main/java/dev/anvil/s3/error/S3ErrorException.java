@@ -1,0 +1,56 @@
+package dev.anvil.s3.error;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/** An error that is reported to the client. It is caught only where responses are written. */
+public final class S3ErrorException extends RuntimeException {
+    private final S3ErrorCode code;
+    private final transient SequencedMap<String, String> details = new LinkedHashMap<>();
+    private final transient SequencedMap<String, String> headers = new LinkedHashMap<>();
+
+    public S3ErrorException(S3ErrorCode code) {
+        this(code, code.message());
+    }
+
+    public S3ErrorException(S3ErrorCode code, String message) {
+        // Has no stack trace, because errors are frequent and expected.
+        super(message, null, false, false);
+        this.code = code;
+    }
+
+    public S3ErrorException(S3ErrorCode code, String message, Throwable cause) {
+        super(message, cause);
+        this.code = code;
+    }
+
+    /** Adds an element to the error document, such as {@code <BucketName>}. */
+    public S3ErrorException with(String element, String value) {
+        details.put(element, value);
+        return this;
+    }
+
+    /** Adds a header to the response, such as {@code x-amz-bucket-region}. */
+    public S3ErrorException withHeader(String name, String value) {
+        headers.put(name, value);
+        return this;
+    }
+
+    public S3ErrorCode code() {
+        return code;
+    }
+
+    public String text() {
+        String message = getMessage();
+        return message == null ? code.message() : message;
+    }
+
+    public Map<String, String> details() {
+        return details;
+    }
+
+    public Map<String, String> headers() {
+        return headers;
+    }
+}

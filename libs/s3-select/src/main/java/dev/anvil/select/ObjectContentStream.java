@@ -1,0 +1,89 @@
+package dev.anvil.select;
+
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Decompresses the content of an object, and reports its progress. */
+final class ObjectContentStream extends InputStream {
+    private final Source source;
+    private final Compression compression;
+    private final EventStream events;
+    private final QueryDeadline deadline;
+    private @Nullable InputStream decompressed;
+
+    ObjectContentStream(InputStream content, Compression compression, EventStream events, QueryDeadline deadline) {
+        this.source = new Source(content, deadline);
+        this.compression = compression;
+        this.events = events;
+        this.deadline = deadline;
+    }
+
+    /** Distinguishes failures of the storage from invalid compressed data. */
+    private static final class Source extends FilterInputStream {
+        private final QueryDeadline deadline;
+        private long bytes;
+        private boolean failed;
+
+        Source(InputStream content, QueryDeadline deadline) {
+            super(content);
+            this.deadline = deadline;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            // Also here, because much compressed data may contain nothing.
+            deadline.check();
+            try {
+                int count = in.read(buffer, offset, length);
+                bytes += Math.max(count, 0);
+                return count;
+            } catch (IOException e) {
+                failed = true;
+                throw e;
+            }
+        }
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] buffer, int offset, int length) throws IOException {
+        deadline.check();
+        int count = decompress(buffer, offset, length);
+        events.onRead(source.bytes, Math.max(count, 0));
+        return count;
+    }
+
+    private int decompress(byte[] buffer, int offset, int length) throws IOException {
+        try {
+            if (decompressed == null) {
+                decompressed = compression.open(source);
+            }
+            return decompressed.read(buffer, offset, length);
+        } catch (IOException e) {
+            if (source.failed) {
+                throw e;
+            }
+            throw new S3ErrorException(S3ErrorCode.TRUNCATED_INPUT);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        source.close();
+    }
+}

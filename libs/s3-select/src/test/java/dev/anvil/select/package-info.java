@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.select;
+
+import org.jspecify.annotations.NullMarked;

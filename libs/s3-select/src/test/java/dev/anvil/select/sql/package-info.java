@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.select.sql;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Metrics that all services share. */
-@NullMarked
-package dev.anvil.runtime.meter;
-
-import org.jspecify.annotations.NullMarked;

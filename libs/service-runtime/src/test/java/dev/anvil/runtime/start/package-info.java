@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.runtime.start;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,49 @@
+package dev.anvil.signature;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.HexFormat;
+
+/** The key that is derived from a secret for one credential scope, which is the same for all requests of a day. */
+final class SigningKey {
+    private record Source(String secret, CredentialScope scope) {}
+
+    private static final Cache<Source, SigningKey> DERIVED = Caffeine.newBuilder()
+            .maximumSize(1_000)
+            .expireAfterAccess(Duration.ofMinutes(10))
+            .build();
+
+    private final byte[] key;
+
+    private SigningKey(byte[] key) {
+        this.key = key;
+    }
+
+    /** Only keys for S3 are kept, because region and service of other scopes are not verified. */
+    static SigningKey of(String secret, CredentialScope scope) {
+        if (!scope.service().equals(CredentialScope.SERVICE)) {
+            return derive(secret, scope);
+        }
+        return DERIVED.get(new Source(secret, scope), source -> derive(source.secret(), source.scope()));
+    }
+
+    private static SigningKey derive(String secret, CredentialScope scope) {
+        byte[] day = Hmac.sign(("AWS4" + secret).getBytes(StandardCharsets.UTF_8), scope.day());
+        byte[] region = Hmac.sign(day, scope.region());
+        byte[] service = Hmac.sign(region, scope.service());
+        return new SigningKey(Hmac.sign(service, scope.terminal()));
+    }
+
+    /** Compares in constant time, so that the signature cannot be guessed by measuring time. */
+    boolean isSignatureOf(String stringToSign, String signature) {
+        return MessageDigest.isEqual(
+                sign(stringToSign).getBytes(StandardCharsets.UTF_8), signature.getBytes(StandardCharsets.UTF_8));
+    }
+
+    String sign(String stringToSign) {
+        return HexFormat.of().formatHex(Hmac.sign(key, stringToSign));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.signature;
+
+import org.jspecify.annotations.NullMarked;

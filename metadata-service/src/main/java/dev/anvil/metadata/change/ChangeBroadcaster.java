@@ -1,0 +1,32 @@
+package dev.anvil.metadata.change;
+
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.runtime.failure.RefusalReason;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.stereotype.Component;
+
+/** Distributes changes to the watchers that are connected to this replica. */
+@Component
+@ConditionalOnGlobalDatabase
+public final class ChangeBroadcaster {
+    static final int MAX_WATCHERS = 1_000;
+
+    private final Set<WatcherChangeQueue> queues = ConcurrentHashMap.newKeySet();
+
+    public void subscribe(WatcherChangeQueue queue) {
+        if (queues.size() >= MAX_WATCHERS) {
+            throw RefusalReason.LIMIT_EXCEEDED.failure(
+                    "this replica has the maximum of " + MAX_WATCHERS + " subscribers to changes: use another one");
+        }
+        queues.add(queue);
+    }
+
+    public void unsubscribe(WatcherChangeQueue queue) {
+        queues.remove(queue);
+    }
+
+    void broadcast(CacheInvalidation change) {
+        queues.forEach(queue -> queue.add(change));
+    }
+}

@@ -1,0 +1,34 @@
+package dev.anvil.metadata.tenant;
+
+import dev.anvil.model.Quota;
+import dev.anvil.model.TenantId;
+import java.time.Instant;
+
+/** A tenant, the owner of buckets and apps. In IAM it is an account. */
+public record TenantDetails(
+        TenantId id,
+        TenantName name,
+        String displayName,
+        String email,
+        CanonicalId canonicalId,
+        AccountId accountId,
+        Instant created,
+        Quota quota) {
+    private static final int MAX_DISPLAY_NAME_CHARACTERS = 256;
+    private static final int MAX_EMAIL_CHARACTERS = 320;
+
+    public TenantDetails {
+        if (displayName.isBlank() || displayName.length() > MAX_DISPLAY_NAME_CHARACTERS || hasControls(displayName)) {
+            throw new IllegalArgumentException("a tenant's display name has 1 to " + MAX_DISPLAY_NAME_CHARACTERS
+                    + " characters without control characters");
+        }
+        if (email.length() > MAX_EMAIL_CHARACTERS || hasControls(email)) {
+            throw new IllegalArgumentException("a tenant's email address has at most " + MAX_EMAIL_CHARACTERS
+                    + " characters, without control characters");
+        }
+    }
+
+    private static boolean hasControls(String text) {
+        return text.chars().anyMatch(Character::isISOControl);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.anvil.metadata.usage;
+
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalDatabase;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Stores the samples of the last hour, at most one row per gateway and ten seconds. */
+@Component
+@ConditionalOnRegionalDatabase
+public final class TrafficSamples {
+    private static final Duration RETENTION = Duration.ofHours(1);
+
+    private final RegionalDatabase database;
+    private final InstantSource clock;
+
+    public TrafficSamples(RegionalDatabase database, InstantSource clock) {
+        this.database = database;
+        this.clock = clock;
+    }
+
+    /** Stores the samples of a gateway by their start, and deletes samples that are too old. */
+    public void store(UUID gateway, Map<Instant, byte[]> samples) {
+        Instant oldest = clock.instant().minus(RETENTION);
+        Instant latest = clock.instant().plus(RETENTION);
+        Map<Instant, byte[]> kept = samples.entrySet().stream()
+                .filter(sample ->
+                        sample.getKey().isAfter(oldest) && sample.getKey().isBefore(latest))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        int _ = database.statement(jdbc -> jdbc.sql("""
+                        with outdated as (delete from gateway_traffic where started < ?)
+                        insert into gateway_traffic (started, gateway_id, sample)
+                        select started, ?, sample from unnest(?::timestamptz[], ?::bytea[]) as s (started, sample)
+                        on conflict (started, gateway_id) do update set sample = excluded.sample""")
+                .params(
+                        oldest.atOffset(ZoneOffset.UTC),
+                        gateway,
+                        kept.keySet().stream().map(Instant::toString).toArray(String[]::new),
+                        kept.values().toArray(byte[][]::new))
+                .update());
+    }
+
+    /** Returns the samples of all gateways that start after this time, ordered by their start. */
+    public List<byte[]> after(Instant start) {
+        if (start.isAfter(clock.instant())) {
+            return List.of();
+        }
+        Instant oldest = clock.instant().minus(RETENTION);
+        return database.statement(
+                jdbc -> jdbc.sql("select sample from gateway_traffic where started > ? order by started")
+                        .param((start.isAfter(oldest) ? start : oldest).atOffset(ZoneOffset.UTC))
+                        .query((row, _) -> row.getBytes(1))
+                        .list());
+    }
+}

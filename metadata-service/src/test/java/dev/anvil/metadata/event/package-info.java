@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.metadata.event;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.metadata.traffic;
-
-import org.jspecify.annotations.NullMarked;

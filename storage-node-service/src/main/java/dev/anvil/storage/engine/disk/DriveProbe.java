@@ -1,0 +1,47 @@
+package dev.anvil.storage.engine.disk;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/**
+ * Checks a drive by writing a small file and reading it back from the device. Fails if the drive is broken or its file
+ * system is read-only.
+ */
+public final class DriveProbe {
+    private static final String NAME = "probe";
+    private static final int BYTES = 4096;
+
+    private DriveProbe() {}
+
+    /** @throws IOException if the drive does not work */
+    public static void run(Disk disk) throws IOException {
+        // The file exists if a process was killed during an earlier probe.
+        disk.delete(NAME);
+        try {
+            write(disk);
+            read(disk);
+        } catch (DiskFullException _) {
+            // A full drive works.
+            return;
+        } finally {
+            disk.delete(NAME);
+        }
+    }
+
+    private static void write(Disk disk) throws IOException {
+        try (DiskFile file = disk.create(NAME)) {
+            file.write(0, ByteBuffer.allocate(BYTES));
+            file.sync();
+        }
+    }
+
+    private static void read(Disk disk) throws IOException {
+        ByteBuffer buffer = ByteBuffer.allocate(BYTES);
+        try (ReadableFile stored = disk.openUncached(NAME)) {
+            stored.read(0, buffer);
+        }
+        if (buffer.hasRemaining()) {
+            throw new IOException("the drive returns different data from what was written");
+        }
+    }
+}

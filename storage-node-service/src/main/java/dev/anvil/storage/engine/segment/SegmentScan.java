@@ -1,0 +1,93 @@
+package dev.anvil.storage.engine.segment;
+
+import dev.anvil.storage.engine.disk.ReadableFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds the intact records of a segment without a footer: the one that was being written when the process ended, or a
+ * damaged one. Continues behind corrupt records, because after a bit flip they may be followed by acknowledged shards.
+ */
+public final class SegmentScan {
+    private static final int MAX_WINDOW = 4 << 20;
+
+    private final ReadableFile bytes;
+    private final long salt;
+    private final long fileSize;
+    private final ByteBuffer window;
+    private long windowStart;
+
+    private final List<SegmentEntry> entries = new ArrayList<>();
+    private long end = RecordHeader.SIZE;
+    private long brokenBytes;
+
+    private SegmentScan(Segment segment, ReadableFile bytes) throws IOException {
+        this.bytes = bytes;
+        this.salt = segment.salt();
+        this.fileSize = segment.file().size();
+        this.window = ByteBuffer.allocate((int) Math.min(MAX_WINDOW, fileSize)).limit(0);
+    }
+
+    /** @param bytes the source of the segment's bytes */
+    public static SegmentScan of(Segment segment, ReadableFile bytes) throws IOException {
+        SegmentScan scan = new SegmentScan(segment, bytes);
+        scan.run();
+        return scan;
+    }
+
+    public List<SegmentEntry> entries() {
+        return entries;
+    }
+
+    /** Returns the end of the last intact record. */
+    public long end() {
+        return end;
+    }
+
+    /** Returns the number of corrupt bytes between intact records. */
+    public long brokenBytes() {
+        return brokenBytes;
+    }
+
+    private void run() throws IOException {
+        long position = RecordHeader.SIZE;
+        while (position + RecordHeader.SIZE <= fileSize) {
+            int size = tryRecord(position);
+            position += size > 0 ? size : RecordLocation.ALIGNMENT;
+        }
+    }
+
+    private int tryRecord(long position) throws IOException {
+        load(position, RecordHeader.SIZE);
+        RecordHeader header = RecordHeader.decode(window, salt, position);
+        if (header == null
+                || header.type() == RecordType.SEGMENT
+                || header.type() == RecordType.FOOTER
+                || header.length() > RecordLocation.MAX_SIZE - RecordHeader.SIZE
+                || position + header.recordSize() > fileSize) {
+            return 0;
+        }
+        load(position, header.recordSize());
+        ByteBuffer payload = window.slice(window.position() + RecordHeader.SIZE, header.length());
+        if (!header.matches(payload)) {
+            return 0;
+        }
+        brokenBytes += position - end;
+        end = position + header.recordSize();
+        entries.add(SegmentEntry.of(header, position));
+        return header.recordSize();
+    }
+
+    /** Loads these bytes into the window and sets its position to their start. */
+    private void load(long position, int length) throws IOException {
+        if (position < windowStart || position + length > windowStart + window.limit()) {
+            windowStart = position;
+            window.clear();
+            bytes.read(position, window);
+            window.flip();
+        }
+        window.position((int) (position - windowStart));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.storage.engine.disk;
+
+import org.jspecify.annotations.NullMarked;
