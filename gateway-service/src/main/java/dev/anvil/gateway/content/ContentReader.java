@@ -1,5 +1,6 @@
 package dev.anvil.gateway.content;
 
+import java.io.UncheckedIOException;
 import dev.anvil.blob.BlobReader;
 import dev.anvil.blob.BlobSink;
 import dev.anvil.blob.DamageListener;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
 /** Reads the content of objects from their blobs. */
 public final class ContentReader {
     private static final Logger LOG = LoggerFactory.getLogger(ContentReader.class);
+    private static final int MAX_PROBED_BLOBS = 8;
 
     private final BlobReader reader;
     private final ObjectCatalogue objects;
@@ -67,6 +69,28 @@ public final class ContentReader {
             available = isAvailable(layouts(later, from));
         }
         return available;
+    }
+
+    /**
+     * Returns whether the drives report that the content is lost. Reads only the first stripe of the first blobs, so
+     * that the answer takes little time for objects of any size. The version must have been looked up with all bytes.
+     */
+    public boolean isLost(ObjectVersion version) {
+        try {
+            for (PartLayout part : version.parts().stream().limit(MAX_PROBED_BLOBS).toList()) {
+                BlobLayout blob = part.blob();
+                long stripe = Math.min(blob.length(), (long) blob.scheme().data() * blob.unitBytes());
+                read(part, null, new Progress(new ByteRange(part.offset(), stripe), OutputStream.nullOutputStream()));
+            }
+            return false;
+        } catch (ServiceFailure e) {
+            if (e.is(RefusalReason.OBJECT_LOST)) {
+                return true;
+            }
+            throw e;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private boolean isAvailable(List<PartLayout> parts) {

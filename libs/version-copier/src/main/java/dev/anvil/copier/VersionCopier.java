@@ -242,7 +242,8 @@ public final class VersionCopier {
         ObjectAttributes attributes = version.attributes();
         for (ObjectHeader header : ObjectHeader.values()) {
             // In other stores the class may have a price and make the copy unreadable for hours.
-            if (header != ObjectHeader.STORAGE_CLASS || target.sameVersionIds()) {
+            if (header != ObjectHeader.REPLICATION_STATUS
+                    && (header != ObjectHeader.STORAGE_CLASS || target.sameVersionIds())) {
                 put(headers, header.httpName(), attributes.header(header));
             }
         }

@@ -231,7 +231,11 @@ class ReplicationIT {
         var replica = second.getObjectAsBytes(b -> b.bucket(BUCKET).key("large"));
         assertThat(replica.asByteArrayUnsafe()).isEqualTo(original.asByteArrayUnsafe());
         // The ids of the requests are part of the responses, but not of their text.
-        assertThat(replica.response()).hasToString(original.response().toString());
+        assertThat(replica.response())
+                .hasToString(original.response().toBuilder()
+                        .replicationStatus("REPLICA")
+                        .build()
+                        .toString());
         assertThat(second.getObjectTagging(b -> b.bucket(BUCKET).key("large")).tagSet())
                 .isEqualTo(first.getObjectTagging(b -> b.bucket(BUCKET).key("large"))
                         .tagSet());

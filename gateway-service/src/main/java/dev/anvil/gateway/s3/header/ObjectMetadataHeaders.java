@@ -1,5 +1,6 @@
 package dev.anvil.gateway.s3.header;
 
+import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.gateway.s3.S3Response;
@@ -46,6 +47,7 @@ public final class ObjectMetadataHeaders {
                 case CONTENT_ENCODING -> contentEncoding(headers);
                 case WEBSITE_REDIRECT -> redirect(headers);
                 case STORAGE_CLASS -> storageClass(headers);
+                case REPLICATION_STATUS -> ReplicaHeaders.areIn(headers) ? ReplicaHeaders.STATUS : null;
                 default -> headers.get(header.httpName());
             };
             if (value != null) {

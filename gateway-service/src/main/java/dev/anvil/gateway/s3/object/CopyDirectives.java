@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * The properties that a copy takes over from its source. Metadata and tags are copied or replaced as a whole; the
- * storage class and the website redirect are never copied.
+ * storage class, the website redirect and the replication status are never copied.
  */
 record CopyDirectives(
         boolean replaceMetadata, boolean replaceTags, boolean setsStorageClass, ObjectAttributes requested) {
@@ -48,8 +48,11 @@ record CopyDirectives(
         ObjectAttributes metadata = replaceMetadata ? requested : source;
         Map<ObjectHeader, String> headers = new EnumMap<>(ObjectHeader.class);
         for (ObjectHeader header : ObjectHeader.values()) {
-            boolean copied = header != ObjectHeader.WEBSITE_REDIRECT && header != ObjectHeader.STORAGE_CLASS;
-            String value = (copied ? metadata : requested).header(header);
+            String value = switch (header) {
+                case WEBSITE_REDIRECT, STORAGE_CLASS -> requested.header(header);
+                case REPLICATION_STATUS -> null;
+                default -> metadata.header(header);
+            };
             if (value != null) {
                 headers.put(header, value);
             }

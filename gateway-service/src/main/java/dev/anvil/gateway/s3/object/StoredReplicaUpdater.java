@@ -47,7 +47,7 @@ public final class StoredReplicaUpdater {
 
     /**
      * If the replica is stored already, merges the tags and the object lock that the request contains with the stored
-     * ones, and refuses the request before the client sends the content, unless the stored content is unavailable.
+     * ones, and refuses the request before the client sends the content, unless the stored content cannot be read.
      *
      * @param original null if the request does not send a replica
      * @param settingsOnly whether the replica is not needed if the version no longer exists here
@@ -81,7 +81,7 @@ public final class StoredReplicaUpdater {
         }
         if (stored.get() instanceof ObjectVersion version && isOriginal(original, version)) {
             merge(request, version, settings(request.context().headers(), attributes, version.attributes()));
-            if (!reader.isAvailable(version)) {
+            if (!reader.isAvailable(version) || (!settingsOnly && reader.isLost(version))) {
                 return new OriginalVersion(
                         original.id(),
                         original.modified(),

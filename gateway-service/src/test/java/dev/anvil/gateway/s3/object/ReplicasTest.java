@@ -52,6 +52,30 @@ final class ReplicasTest {
         assertThat(gateway.send("GET", "/photos/cat?tagging").text()).contains("<Value>lion</Value>");
     }
 
+    /** For example after a restore of the catalogue: the drives work, but have deleted the shards. */
+    @Test
+    void replicaIsAcceptedIfTheShardsOfTheStoredVersionAreLost() {
+        replicate();
+        gateway.drives.loseEverything();
+        assertThat(gateway.send("GET", "/photos/cat").code()).isEqualTo("ObjectLost");
+        assertThat(replicate().status()).isEqualTo(200);
+        assertThat(gateway.send("GET", "/photos/cat").text()).isEqualTo("meow");
+    }
+
+    @Test
+    void onlyReplicasHaveAReplicationStatus() {
+        String status = "x-amz-replication-status";
+        replicate();
+        assertThat(gateway.send("HEAD", "/photos/cat").header(status)).isEqualTo("REPLICA");
+        gateway.send("PUT", "/photos/copy", "", "x-amz-copy-source", "photos/cat");
+        gateway.send("PUT", "/photos/claimed", "meow", status, "REPLICA");
+        for (String key : List.of("copy", "claimed")) {
+            Reply head = gateway.send("HEAD", "/photos/" + key);
+            assertThat(head.status()).isEqualTo(200);
+            assertThat(head.header(status)).as(key).isEmpty();
+        }
+    }
+
     @Test
     void changedSettingsDoNotBringADeletedVersionBack() {
         assertThat(replicate("x-amz-anvil-settings-only", "true").status()).isEqualTo(412);

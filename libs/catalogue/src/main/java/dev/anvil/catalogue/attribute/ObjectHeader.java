@@ -13,7 +13,9 @@ public enum ObjectHeader {
     EXPIRES("Expires", "expires"),
     WEBSITE_REDIRECT("x-amz-website-redirect-location", "websiteRedirect"),
     /** Not stored for the standard class. */
-    STORAGE_CLASS("x-amz-storage-class", "storageClass");
+    STORAGE_CLASS("x-amz-storage-class", "storageClass"),
+    /** Only stored for versions that another store has sent. */
+    REPLICATION_STATUS("x-amz-replication-status", "replicationStatus");
 
     public static final String DEFAULT_CONTENT_TYPE = "binary/octet-stream";
 

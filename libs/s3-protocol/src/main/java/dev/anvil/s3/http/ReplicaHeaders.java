@@ -11,6 +11,9 @@ public final class ReplicaHeaders {
     public static final String PREFIX = "x-minio-source-";
     public static final String MODIFIED = PREFIX + "mtime";
 
+    /** The replication status of a replica. */
+    public static final String STATUS = "REPLICA";
+
     /** When the tags, the retention and the legal hold were changed. Absent if they were not. */
     public static final String TAGS_CHANGED = PREFIX + "replication-tagging-timestamp";
 
@@ -39,7 +42,7 @@ public final class ReplicaHeaders {
 
     /** Returns the headers for sending the replica of a version. */
     public static Map<String, String> ofVersion(Instant modified) {
-        return Map.of(REPLICATION, TRUE, MODIFIED, modified.toString(), "x-amz-replication-status", "REPLICA");
+        return Map.of(REPLICATION, TRUE, MODIFIED, modified.toString(), "x-amz-replication-status", STATUS);
     }
 
     /** Returns whether a replica is sent only because its tags or its object lock have changed. */
