@@ -68,6 +68,14 @@ begin
             return;
         end if;
     end if;
+    -- These deletions only add a row, and clients can repeat them without limit.
+    if current_setting('anvil.disk_full', true) = 'on' and versioned and p_event then
+        if p_version is null and coalesce(present.delete_marker, true)
+                or p_version is not null and gone.key is null and remembers_deletions(p_bucket) then
+            outcome := 'STORAGE_FULL';
+            return;
+        end if;
+    end if;
     if p_in_batch and (versioning <> 1 or p_version is not null) then
         perform from blob b where b.blob_id = gone.blob_id for update skip locked;
         -- With suspended versioning, the delete marker replaces a version that is not known here.

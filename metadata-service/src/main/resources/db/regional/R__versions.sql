@@ -168,16 +168,18 @@ begin
     return case when found then 'PRECONDITION_FAILED' end;
 end $$;
 
+-- Whether replicas can arrive in a bucket, so that it has to remember the versions that were deleted for good.
+create or replace function remembers_deletions(p_bucket uuid) returns boolean language sql stable as $$
+    select exists (select from replicated_bucket where bucket_id = p_bucket)
+        or exists (select from bucket where bucket_id = p_bucket and replica_received > now() - interval '30 days')
+$$;
+
 -- Remembers that a client deleted a version for good, so that it does not return with a replica. The caller holds the
 -- lock of the key.
 create or replace function note_deleted_version(p_gone object_version) returns void
 language plpgsql as $$
 begin
-    perform from replicated_bucket where bucket_id = p_gone.bucket_id;
-    if not found then
-        perform from bucket where bucket_id = p_gone.bucket_id and replica_received > now() - interval '30 days';
-    end if;
-    if found then
+    if remembers_deletions(p_gone.bucket_id) then
         insert into deleted_version as d (bucket_id, version_id, key, modified)
         -- With the key, because a client can choose the id of a version under another key, and delete it there.
         values (p_gone.bucket_id, p_gone.version_id, p_gone.key, p_gone.modified)
@@ -221,6 +223,9 @@ begin
         update object_version set ordinal = current_place + p_current.ordinal % 2
         where bucket_id = p_replica.bucket_id and key = p_replica.key and latest;
     end if;
+    update object_version o set ordinal = ordinal_of(o) + o.ordinal % 2
+    where o.bucket_id = p_replica.bucket_id and o.key = p_replica.key and o.version_id = null_version()
+        and not o.latest and o.ordinal < ordinal_of(o) and ordinal_of(o) < current_place;
     if place > current_place or exists (
             select from object_version
             where bucket_id = p_replica.bucket_id and key = p_replica.key and not latest and ordinal < place) then

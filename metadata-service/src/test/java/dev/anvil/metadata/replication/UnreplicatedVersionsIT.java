@@ -1,5 +1,6 @@
 package dev.anvil.metadata.replication;
 
+import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -203,7 +204,7 @@ final class UnreplicatedVersionsIT {
     void newerOfTwoNullVersionsIsKept() {
         BucketId former = CATALOGUE.bucket(Versioning.OFF);
         CATALOGUE.put(former, "a", 10);
-        CATALOGUE.buckets.setVersioning(former, Versioning.ENABLED);
+        assertThat(CATALOGUE.buckets.setVersioning(former, Versioning.ENABLED)).isTrue();
         OriginalVersion older =
                 new OriginalVersion(VersionId.NULL, Instant.now().minusSeconds(60));
         assertThatThrownBy(() -> CATALOGUE.commits.commit(replica(former, "a", older)))
@@ -278,6 +279,48 @@ final class UnreplicatedVersionsIT {
             CATALOGUE.delete(former, "a", version);
         }
         assertThat(CATALOGUE.get(former, "a").version()).isEqualTo(older.id());
+    }
+
+    @Test
+    void replicaIsOlderThanALaterObjectFromBeforeVersioning() {
+        BucketId former = CATALOGUE.bucket(Versioning.OFF);
+        CATALOGUE.put(former, "a", 10);
+        assertThat(CATALOGUE.buckets.setVersioning(former, Versioning.ENABLED)).isTrue();
+        VersionId newest = CATALOGUE.put(former, "a", 10).version();
+        OriginalVersion older =
+                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().minusSeconds(60));
+        CATALOGUE.commits.commit(replica(former, "a", older));
+        for (VersionId version : List.of(newest, VersionId.NULL, older.id())) {
+            assertThat(CATALOGUE.get(former, "a").version()).isEqualTo(version);
+            CATALOGUE.delete(former, "a", version);
+        }
+    }
+
+    @Test
+    void fullDiskRefusesDeletionsThatOnlyAddRows() {
+        VersionId version = put("a");
+        assertThat(deleteWithFullDisk("missing", null)).isEqualTo("STORAGE_FULL");
+        assertThat(deleteWithFullDisk("a", null)).isEqualTo("OK");
+        assertThat(deleteWithFullDisk("a", null)).as("a second delete marker").isEqualTo("STORAGE_FULL");
+        assertThat(deleteWithFullDisk("missing", version)).isEqualTo("OK");
+        versions.startReplication(bucket, false);
+        assertThat(deleteWithFullDisk("missing", version))
+                .as("a deletion that has to be remembered")
+                .isEqualTo("STORAGE_FULL");
+        assertThat(deleteWithFullDisk("a", version)).isEqualTo("OK");
+    }
+
+    private String deleteWithFullDisk(String key, @Nullable VersionId version) {
+        return CATALOGUE.database.transaction(jdbc -> {
+            jdbc.sql("set local anvil.disk_full = 'on'").update();
+            return jdbc.sql("select outcome from delete_object(?, ?, ?::uuid, ?, null, null, null, '1 hour', false)")
+                    .param(bucket.value())
+                    .param(key)
+                    .param(version == null ? null : VersionUuidConverter.toUuid(version))
+                    .param(VersionUuidConverter.toUuid(RegionalCatalogue.versionId()))
+                    .query(String.class)
+                    .single();
+        });
     }
 
     @Test

@@ -58,6 +58,7 @@ class FullDatabaseIT {
         AllInOne suite = AllInOne.up(root.resolve("data"), Map.of());
         try (S3Client s3 = suite.client()) {
             objects.createBucket(s3);
+            s3.createBucket(b -> b.bucket("versioned").objectLockEnabledForBucket(true));
             for (int i = 0; i < 100; i++) {
                 objects.put(s3, "object-" + i, 10_000);
             }
@@ -71,6 +72,7 @@ class FullDatabaseIT {
                             .tagging(t -> t.tagSet(tag -> tag.key("a").value("b")))),
                     () -> s3.createMultipartUpload(b -> b.bucket(BUCKET).key("parts")),
                     () -> s3.createBucket(b -> b.bucket("another")),
+                    () -> s3.deleteObject(b -> b.bucket("versioned").key("missing")),
                     () -> s3.putBucketVersioning(b ->
                             b.bucket(BUCKET).versioningConfiguration(v -> v.status(BucketVersioningStatus.ENABLED))));
             assertThat(additions)

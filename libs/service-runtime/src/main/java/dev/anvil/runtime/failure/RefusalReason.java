@@ -58,7 +58,7 @@ public enum RefusalReason {
     TOO_FEW_SHARDS(Kind.UNAVAILABLE, "too few drives of the object are readable"),
     NO_DRIVES(Kind.UNAVAILABLE, "no drive is available for the object"),
     TOO_FEW_DRIVES(Kind.UNAVAILABLE, "too few drives are available for the object: try again later"),
-    STORAGE_FULL(Kind.EXHAUSTED, "the drives are full"),
+    STORAGE_FULL(Kind.EXHAUSTED, "the drives or the file system of the databases are full"),
     OBJECT_LOST(Kind.LOST, "too many shards of the object are missing"),
 
     /** Reasons of later releases, which are known only by their {@link Kind}. */
