@@ -38,6 +38,7 @@ import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
 import software.amazon.awssdk.services.s3.model.ObjectLockMode;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import software.amazon.awssdk.services.s3.model.ReplicationRule;
+import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.s3.model.Tag;
 
 /** Moves from each MinIO on the PATH to Anvil. Skipped if there is none. */
@@ -101,6 +102,123 @@ class MinioImportIT {
             assertThat(back.status()).as(back.output()).isZero();
             assertSameVersions(from, to);
         }
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("installed")
+    void unusualObjectsAndChangesAreMoved(Path program, Up up) throws Exception {
+        try (MinioProcess minio = MinioProcess.start(program, folder);
+                S3Client from = minio.s3();
+                S3Client to = up.s3()) {
+            String empty = "empty-" + run;
+            String dropped = "dropped-" + run;
+            String hidden = "hidden-" + run;
+            for (String bucket : List.of(plain, versioned, empty, dropped, hidden)) {
+                from.createBucket(create -> create.bucket(bucket));
+            }
+            setVersioning(from, versioned, "Enabled");
+            setVersioning(from, hidden, "Enabled");
+            putPartsWithGaps(from);
+            from.putObject(
+                    put -> put.bucket(plain).key("secret").serverSideEncryption("AES256"), RequestBody.fromString("s"));
+            put(from, versioned, "described");
+            put(from, hidden, "a/deleted");
+            put(from, hidden, "a/tagged");
+            putInOneMillisecond(from, 3);
+            putInOneMillisecond(from, 1);
+            Up.Finished first = importMinio(up, minio);
+            assertThat(first.status()).as(first.output()).isZero();
+            assertThat(versions(to, plain)).isEqualTo(versions(from, plain));
+            assertThat(ids(to, "busy")).isEqualTo(ids(from, "busy"));
+
+            putInOneMillisecond(from, 2);
+            // Without versioning, MinIO changes the metadata of the current version instead of creating one.
+            setVersioning(from, versioned, "Suspended");
+            from.copyObject(copy -> copy.sourceBucket(versioned)
+                    .sourceKey("described")
+                    .destinationBucket(versioned)
+                    .destinationKey("described")
+                    .metadataDirective("REPLACE")
+                    .metadata(Map.of("state", "new")));
+            setVersioning(from, versioned, "Enabled");
+            put(from, hidden, "a");
+            from.deleteObject(delete -> delete.bucket(hidden).key("a/deleted"));
+            Tag tag = Tag.builder().key("state").value("new").build();
+            from.putObjectTagging(put -> put.bucket(hidden).key("a/tagged").tagging(tags -> tags.tagSet(tag)));
+            from.deleteBucket(delete -> delete.bucket(dropped));
+            put(to, plain, "too-early");
+            Up.Finished last = importMinio(up, minio, "--finish", "--without-missing");
+            assertThat(last.output())
+                    .contains("too-early: it was written to Anvil", dropped + ": it was imported, but MinIO no longer");
+            to.deleteBucket(delete -> delete.bucket(dropped));
+            assertThat(keys(to, plain)).contains("too-early");
+            assertThat(ids(to, "busy")).hasSize(3).isEqualTo(ids(from, "busy"));
+            assertThat(to.headObject(get -> get.bucket(versioned).key("described"))
+                            .metadata())
+                    .containsEntry("state", "new");
+            assertThat(keys(to, hidden)).containsExactly("a", "a/tagged");
+            assertThat(to.getObjectTagging(get -> get.bucket(hidden).key("a/tagged"))
+                            .tagSet())
+                    .containsExactly(tag);
+
+            assertThat(importMinio(up, minio).output()).contains(empty + ": it is in use in Anvil");
+            Up.Finished again = importMinio(up, minio, "--again", "--bucket", plain);
+            assertThat(again.status()).as(again.output()).isZero();
+            assertThat(versions(to, plain)).isEqualTo(versions(from, plain));
+            to.deleteBucketTagging(delete -> delete.bucket(plain));
+        }
+    }
+
+    private static void put(S3Client store, String bucket, String key) {
+        store.putObject(put -> put.bucket(bucket).key(key), RequestBody.fromString(key));
+    }
+
+    private static void setVersioning(S3Client store, String bucket, String status) {
+        store.putBucketVersioning(
+                put -> put.bucket(bucket).versioningConfiguration(versioning -> versioning.status(status)));
+    }
+
+    private static List<String> keys(S3Client store, String bucket) {
+        return store.listObjectsV2(list -> list.bucket(bucket)).contents().stream()
+                .map(S3Object::key)
+                .toList();
+    }
+
+    private List<String> ids(S3Client store, String key) {
+        return store.listObjectVersions(list -> list.bucket(versioned).prefix(key)).versions().stream()
+                .map(version -> version.versionId().replace("-", ""))
+                .toList();
+    }
+
+    /** Later versions get lower ids, so that their order follows neither from the milliseconds nor from the ids. */
+    private void putInOneMillisecond(S3Client minio, int microsecond) {
+        minio.putObject(
+                put -> put.bucket(versioned)
+                        .key("busy")
+                        .overrideConfiguration(request -> request.putRawQueryParameter(
+                                        "versionId", "15d230e1-51d3-4865-9b42-116b3de00" + (9 - microsecond) + "00")
+                                .putHeader("x-minio-source-mtime", "2026-01-02T03:04:05.67800" + microsecond + "Z")),
+                RequestBody.fromString("busy " + microsecond));
+    }
+
+    private void putPartsWithGaps(S3Client minio) {
+        String upload = minio.createMultipartUpload(
+                        create -> create.bucket(plain).key("gaps"))
+                .uploadId();
+        List<CompletedPart> parts = Stream.of(1, 3)
+                .map(number -> CompletedPart.builder()
+                        .partNumber(number)
+                        .eTag(minio.uploadPart(
+                                        put -> put.bucket(plain)
+                                                .key("gaps")
+                                                .uploadId(upload)
+                                                .partNumber(number),
+                                        RequestBody.fromBytes(new byte[number == 1 ? PART : 3]))
+                                .eTag())
+                        .build())
+                .toList();
+        minio.completeMultipartUpload(complete ->
+                complete.bucket(plain).key("gaps").uploadId(upload).multipartUpload(all -> all.parts(parts)));
     }
 
     private void fill(S3Client minio) throws IOException {
@@ -228,6 +346,7 @@ class MinioImportIT {
                     version.size().toString(),
                     head.metadata().toString(),
                     String.valueOf(head.checksumCRC32()),
+                    String.valueOf(head.serverSideEncryption()),
                     String.valueOf(head.objectLockMode()),
                     String.valueOf(head.objectLockRetainUntilDate()),
                     String.valueOf(head.objectLockLegalHoldStatusAsString()).replace("OFF", "null"),

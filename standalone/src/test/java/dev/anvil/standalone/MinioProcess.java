@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -58,6 +59,8 @@ final class MinioProcess implements AutoCloseable {
                 .redirectOutput(folder.resolve("minio.log").toFile());
         builder.environment().put("MINIO_ROOT_USER", USER);
         builder.environment().put("MINIO_ROOT_PASSWORD", PASSWORD);
+        builder.environment()
+                .put("MINIO_KMS_SECRET_KEY", "test:" + Base64.getEncoder().encodeToString(new byte[32]));
         builder.environment().put("HOME", folder.toString());
         MinioProcess minio = new MinioProcess(builder.start(), "http://127.0.0.1:" + port);
         try (S3Client s3 = minio.s3()) {

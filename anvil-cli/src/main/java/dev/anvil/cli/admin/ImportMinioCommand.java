@@ -44,7 +44,7 @@ final class ImportMinioCommand implements Callable<Integer> {
         @Option(
                 names = "--again",
                 description =
-                        "Import buckets again that are in use in Anvil. Objects that exist only in Anvil are deleted.")
+                        "Also import buckets that exist in Anvil already. Objects that exist only in Anvil are deleted.")
         private boolean again;
 
         @Option(

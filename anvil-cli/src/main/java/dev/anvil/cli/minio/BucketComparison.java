@@ -2,10 +2,15 @@ package dev.anvil.cli.minio;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +28,9 @@ final class BucketComparison {
     private final Executor executor;
     private final int concurrency;
     private final Semaphore running;
+
+    /** MinIO does not list objects below the name of another object, but answers requests for them. */
+    private final Set<String> hiddenKeys = new ConcurrentSkipListSet<>();
 
     /**
      * @param additionsOnly whether existing versions stay as they are
@@ -46,7 +54,9 @@ final class BucketComparison {
         this.running = new Semaphore(concurrency);
     }
 
-    void run() throws IOException, InterruptedException {
+    /** @param foundOnDrives keys that the source may have although it does not list them */
+    void run(Collection<String> foundOnDrives) throws IOException, InterruptedException {
+        hiddenKeys.addAll(foundOnDrives);
         List<ListedVersion> originals = from.next();
         List<ListedVersion> copies = to.next();
         while (!originals.isEmpty() || !copies.isEmpty()) {
@@ -57,11 +67,22 @@ final class BucketComparison {
                             : compare(
                                     originals.getFirst().key(),
                                     copies.getFirst().key());
-            start(order <= 0 ? originals : List.of(), order >= 0 ? copies : List.of());
+            List<ListedVersion> ofSource = order <= 0 ? originals : List.of();
+            List<ListedVersion> ofTarget = order >= 0 ? copies : List.of();
+            start((order <= 0 ? originals : copies).getFirst().key(), () -> synchronize(ofSource, ofTarget));
             originals = order <= 0 ? from.next() : originals;
             copies = order >= 0 ? to.next() : copies;
         }
+        awaitAll();
+        for (String key : hiddenKeys) {
+            start(key, () -> synchronizeHidden(key));
+        }
+        awaitAll();
+    }
+
+    private void awaitAll() throws InterruptedException {
         running.acquire(concurrency);
+        running.release(concurrency);
     }
 
     /** Stores list keys in the order of their bytes, which is not that of Java's characters. */
@@ -69,14 +90,14 @@ final class BucketComparison {
         return Arrays.compareUnsigned(first.getBytes(StandardCharsets.UTF_8), second.getBytes(StandardCharsets.UTF_8));
     }
 
-    private void start(List<ListedVersion> originals, List<ListedVersion> copies) throws InterruptedException {
+    private void start(String key, Step step) throws InterruptedException {
         running.acquire();
         executor.execute(() -> {
             try {
-                synchronize(originals, copies);
+                attempt(key, step);
             } catch (Error e) {
                 // Otherwise the thread would end, and the key would not be reported as missing.
-                progress.missing((originals.isEmpty() ? copies : originals).getFirst(), e.toString());
+                progress.missing(key, e.toString());
                 throw e;
             } finally {
                 running.release();
@@ -84,60 +105,93 @@ final class BucketComparison {
         });
     }
 
-    /** The oldest versions are copied first, so that the current version of the copy is never newer. */
-    private void synchronize(List<ListedVersion> originals, List<ListedVersion> copies) {
-        Map<String, ListedVersion> byId = new HashMap<>();
-        copies.forEach(copy -> byId.put(copy.id(), copy));
-        for (ListedVersion original : originals.reversed()) {
-            attempt(original, () -> synchronize(original, byId.get(original.id())));
-            byId.remove(original.id());
-        }
-        progress.compared(originals.size());
-        if (!additionsOnly) {
-            byId.values().forEach(copy -> attempt(copy, () -> deleteUnlessHidden(copy)));
-        }
-    }
-
     private interface Step {
         void run() throws IOException, InterruptedException;
     }
 
-    private void attempt(ListedVersion version, Step step) {
+    private void attempt(Object subject, Step step) {
         try {
             step.run();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            progress.missing(version, "interrupted");
+            progress.missing(subject, "interrupted");
         } catch (IOException | RuntimeException e) {
-            progress.missing(version, String.valueOf(e.getMessage()));
+            progress.missing(subject, String.valueOf(e.getMessage()));
         }
     }
 
-    private void synchronize(ListedVersion original, @Nullable ListedVersion copy)
+    /** The oldest versions are copied first, so that the current version of the copy is never newer. */
+    private void synchronize(List<ListedVersion> originals, List<ListedVersion> copies) {
+        Map<String, ListedVersion> byId = new HashMap<>();
+        copies.forEach(copy -> byId.put(copy.id(), copy));
+        KeyCopy key = new KeyCopy(Instant.EPOCH);
+        for (ListedVersion original : originals.reversed()) {
+            ListedVersion copy = byId.remove(original.id());
+            attempt(original, () -> key.append(original, copy));
+        }
+        progress.compared(originals.size());
+        if (!additionsOnly) {
+            byId.values().forEach(copy -> attempt(copy, () -> deleteUnlessHidden(copy, originals.isEmpty())));
+        }
+    }
+
+    private void deleteUnlessHidden(ListedVersion copy, boolean keyIsUnlisted)
             throws IOException, InterruptedException {
-        if (copy == null || original.isNull() && copy.modified().isBefore(original.modified())) {
-            transfer.copy(original);
-            progress.copied(original);
-        } else if (!additionsOnly && !original.deleteMarker()) {
-            if (original.isNull() && copy.modified().isAfter(original.modified())) {
-                throw new IOException("Anvil has a newer object");
-            }
-            transfer.requireSameContent(original, copy);
-            if (transfer.changeSettings(original)) {
-                progress.changedSettings();
-            }
+        if (transfer.isMissingInSource(copy)) {
+            transfer.delete(copy);
+            progress.deleted();
+        } else if (keyIsUnlisted) {
+            hiddenKeys.add(copy.key());
         }
     }
 
-    /** MinIO does not list objects below the name of another object, but knows them. */
-    private void deleteUnlessHidden(ListedVersion copy) throws IOException, InterruptedException {
-        if (transfer.isMissingInSource(copy)) {
-            try {
-                transfer.delete(copy);
-            } catch (IOException e) {
-                throw new IOException("exists only in Anvil and cannot be deleted: " + e.getMessage(), e);
+    private void synchronizeHidden(String key) throws IOException, InterruptedException {
+        Optional<ListedVersion> current = transfer.currentVersion(key);
+        if (current.isEmpty()) {
+            return;
+        }
+        progress.compared(1);
+        ListedVersion copy = null;
+        Instant newestOther = Instant.EPOCH;
+        for (ListedVersion present : transfer.copiesOf(key)) {
+            if (present.id().equals(current.get().id())) {
+                copy = present;
+            } else if (present.modified().isAfter(newestOther)) {
+                newestOther = present.modified();
             }
-            progress.deleted();
+        }
+        new KeyCopy(newestOther).append(current.get(), copy);
+    }
+
+    /**
+     * The copies of one key, from the oldest version to the newest. Their order follows from their times in
+     * milliseconds, but MinIO can write several versions in one. So each copy is later than the one before.
+     */
+    private final class KeyCopy {
+        private Instant newest;
+
+        KeyCopy(Instant newest) {
+            this.newest = newest;
+        }
+
+        void append(ListedVersion original, @Nullable ListedVersion copy) throws IOException, InterruptedException {
+            Instant previous = newest;
+            newest = original.modified().isAfter(previous) ? original.modified() : previous.plusMillis(1);
+            ListedVersion placed = original.withModified(newest);
+            if (copy == null || (original.isNull() && copy.modified().isBefore(original.modified()))) {
+                transfer.copy(placed);
+                progress.copied(placed);
+            } else if (additionsOnly) {
+                newest = copy.modified();
+            } else if (!copy.modified().isAfter(previous) || !transfer.hasSameContent(original, copy)) {
+                transfer.replace(copy, placed);
+                progress.copied(placed);
+            } else {
+                newest = copy.modified();
+                if (!original.deleteMarker() && transfer.changeSettings(original, copy)) {
+                    progress.changedSettings();
+                }
+            }
         }
     }
 }

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * buckets, because applications may use the others already.
  */
 final class BucketSettingsImport {
-    private static final String MARK = "anvil-import";
+    static final String MARK = "anvil-import";
     private static final String MARK_ELEMENT = "<Tag><Key>" + MARK + "</Key><Value>running</Value></Tag>";
     private static final List<String> COPIED = List.of("encryption", "policy", "object-lock");
 
@@ -32,15 +32,27 @@ final class BucketSettingsImport {
         this.problems = problems;
     }
 
-    /** Returns whether the bucket can be imported. Otherwise it contains objects of applications. */
+    /** Returns whether an import of the bucket has begun and was not finished. */
+    boolean isMarked() throws IOException, InterruptedException {
+        try {
+            return find(anvil, "tagging").orElse("").contains("<Key>" + MARK + "</Key>");
+        } catch (StoreFailure e) {
+            // The import could not have marked such a bucket.
+            if (e.isForbidden()) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Returns whether the bucket can be imported. Otherwise applications may use it, even if it is empty now. */
     boolean prepare(boolean again) throws IOException, InterruptedException {
-        boolean exists = anvil.find(StoreRequest.of("HEAD", bucket)).isPresent();
-        if (!exists) {
-            anvil.send(StoreRequest.of("PUT", bucket)
-                    .with(hasObjectLock() ? Map.of("x-amz-bucket-object-lock-enabled", "true") : Map.of()));
-        } else if (!again
-                && !find(anvil, "tagging").orElse("").contains(MARK)
-                && !new VersionListing(anvil, bucket).next().isEmpty()) {
+        if (anvil.find(StoreRequest.of("HEAD", bucket)).isEmpty()) {
+            anvil.send(
+                    StoreRequest.of("PUT", bucket)
+                            .with(hasObjectLock() ? Map.of("x-amz-bucket-object-lock-enabled", "true") : Map.of()),
+                    "<CreateBucketConfiguration><Tags>" + MARK_ELEMENT + "</Tags></CreateBucketConfiguration>");
+        } else if (!again && !isMarked()) {
             return false;
         }
         String tagging = find(minio, "tagging").orElse("<Tagging><TagSet></TagSet></Tagging>");

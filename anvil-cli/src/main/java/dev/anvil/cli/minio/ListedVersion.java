@@ -18,12 +18,23 @@ record ListedVersion(
         String etag,
         long size,
         @Nullable VersionSettings settings) {
+    private static final int UUID_VERSION_DIGIT = 12;
+
     boolean isNull() {
         return id.equals("null");
     }
 
     boolean isMultipart() {
         return etag.indexOf('-') >= 0;
+    }
+
+    /** Returns whether Anvil has chosen the id. Its ids are UUIDs of version 7, those of MinIO of version 4. */
+    boolean hasIdOfAnvil() {
+        return !isNull() && id.charAt(UUID_VERSION_DIGIT) == '7';
+    }
+
+    ListedVersion withModified(Instant time) {
+        return new ListedVersion(key, id, deleteMarker, time, etag, size, settings);
     }
 
     @Override

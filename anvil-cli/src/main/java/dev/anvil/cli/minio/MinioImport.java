@@ -16,9 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,29 +151,39 @@ public final class MinioImport implements AutoCloseable {
             throw new ClientFailure("there is no bucket with one of the names " + only + ", but " + buckets);
         }
         List<String> selected = only.isEmpty() ? buckets : only;
-        return mode == Mode.BACK ? copyBack(selected) : importAll(mode, selected, drives, tenant, server);
+        if (mode == Mode.BACK) {
+            return copyBack(selected);
+        }
+        if (only.isEmpty()) {
+            reportBucketsThatOnlyAnvilHas(buckets);
+        }
+        return importAll(mode, selected, drives, tenant, server);
     }
 
     private static List<String> buckets(S3Store store) throws IOException, InterruptedException {
-        List<String> names = new ArrayList<>();
         try {
-            XMLStreamReader reader =
-                    Xml.reader(store.send(new StoreRequest("GET", "/")).body());
-            while (reader.hasNext()) {
-                if (reader.next() == XMLStreamConstants.START_ELEMENT
-                        && reader.getLocalName().equals("Name")) {
-                    names.add(reader.getElementText());
-                }
-            }
+            return Xml.texts(store.send(new StoreRequest("GET", "/")).body(), "Name");
         } catch (XMLStreamException e) {
             throw new IOException(store + " is no S3 store: " + e.getMessage(), e);
         }
-        return names;
+    }
+
+    /** They are not deleted, because they may come from another MinIO. */
+    private void reportBucketsThatOnlyAnvilHas(List<String> ofMinio) throws IOException, InterruptedException {
+        Set<String> known = Set.copyOf(ofMinio);
+        for (String bucket : buckets(anvil)) {
+            if (!known.contains(bucket) && new BucketSettingsImport(minio, anvil, bucket, problems).isMarked()) {
+                problems.add("bucket " + bucket + ": it was imported, but MinIO no longer has it. Delete it in Anvil,"
+                        + " or remove its tag " + BucketSettingsImport.MARK + " to keep it");
+            }
+        }
     }
 
     private Result importAll(
             Mode mode, List<String> buckets, List<Path> drives, String tenant, AdminServiceClient server)
             throws IOException, InterruptedException {
+        // Fails before anything is changed if the address is not that of MinIO, for example that of Anvil itself.
+        MinioIdentities identities = identities();
         List<BucketSettingsImport> prepared = new ArrayList<>();
         List<ImportProgress.Result> results = new ArrayList<>();
         List<String> selected = new ArrayList<>();
@@ -187,8 +195,8 @@ public final class MinioImport implements AutoCloseable {
                     selected.add(bucket);
                 } else {
                     problems.add("bucket " + bucket + ": it is in use in Anvil, so nothing was changed. If applications"
-                            + " still use MinIO, import it with --again, which deletes objects that exist only in"
-                            + " Anvil");
+                            + " still use MinIO, import it with --again --bucket " + bucket + ", which deletes objects"
+                            + " that exist only in Anvil");
                 }
             } catch (StoreFailure e) {
                 // For example, another tenant has a bucket with this name.
@@ -199,14 +207,14 @@ public final class MinioImport implements AutoCloseable {
             return new Result(null, List.of(), problems);
         }
         // After the end of the import, users may have new secrets in Anvil.
-        IdentityImport.Result users = importUsers(tenant, server);
+        IdentityImport.Result users = importUsers(identities, tenant, server);
         for (int i = 0; i < selected.size(); i++) {
             String bucket = selected.get(i);
             Set<String> hidden = new TreeSet<>();
             for (Path drive : drives) {
                 hidden.addAll(UnlistedObjectFinder.find(drive, bucket));
             }
-            results.add(compare(minio, anvil, bucket, prepared.get(i).hasObjectLock(), false, hidden));
+            results.add(compare(minio, anvil, bucket, prepared.get(i).hasObjectLock(), mode, hidden));
         }
         Result result = new Result(users, results, problems);
         if (mode == Mode.FINISH_WITHOUT_MISSING || mode == Mode.FINISH && result.isEqual()) {
@@ -217,42 +225,37 @@ public final class MinioImport implements AutoCloseable {
         return result;
     }
 
-    private IdentityImport.Result importUsers(String tenant, AdminServiceClient server)
-            throws IOException, InterruptedException {
-        byte[] export = minio.download(new StoreRequest("GET", "/minio/admin/v3/export-iam"));
+    private MinioIdentities identities() throws IOException, InterruptedException {
+        try {
+            return MinioIdentities.read(minio.download(new StoreRequest("GET", "/minio/admin/v3/export-iam")));
+        } catch (StoreFailure e) {
+            throw new IOException(
+                    minio + " is not MinIO, or " + rootUser + " is not its root user: " + e.getMessage(), e);
+        }
+    }
+
+    private IdentityImport.Result importUsers(MinioIdentities identities, String tenant, AdminServiceClient server) {
         return new IdentityImport(
                         (action, parameters) -> server.importIdentity(tenant, action, parameters),
                         server.tenant(tenant).accountId())
-                .run(MinioIdentities.read(export), rootUser, Optional.of(rootSecret));
+                .run(identities, rootUser, Optional.of(rootSecret));
     }
 
     private ImportProgress.Result compare(
-            S3Store from,
-            S3Store to,
-            String bucket,
-            boolean objectLock,
-            boolean additionsOnly,
-            Collection<String> hiddenKeys)
+            S3Store from, S3Store to, String bucket, boolean objectLock, Mode mode, Collection<String> hiddenKeys)
             throws IOException, InterruptedException {
         ImportProgress progress = new ImportProgress(bucket, log);
-        VersionTransfer transfer = new VersionTransfer(from, to, bucket, objectLock);
+        VersionTransfer transfer = new VersionTransfer(from, to, bucket, objectLock, mode);
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             new BucketComparison(
                             new VersionListing(from, bucket),
                             new VersionListing(to, bucket),
                             transfer,
                             progress,
-                            additionsOnly,
+                            mode == Mode.BACK,
                             executor,
                             concurrency)
-                    .run();
-        }
-        for (String key : hiddenKeys) {
-            try {
-                transfer.copyHidden(key, progress);
-            } catch (IOException e) {
-                progress.missing(key, String.valueOf(e.getMessage()));
-            }
+                    .run(hiddenKeys);
         }
         return progress.result();
     }
@@ -263,7 +266,7 @@ public final class MinioImport implements AutoCloseable {
         for (String bucket : buckets) {
             if (existing.contains(bucket)) {
                 boolean objectLock = new BucketSettingsImport(minio, anvil, bucket, problems).hasObjectLock();
-                results.add(compare(anvil, minio, bucket, objectLock, true, List.of()));
+                results.add(compare(anvil, minio, bucket, objectLock, Mode.BACK, List.of()));
             } else {
                 problems.add("bucket " + bucket + ": it does not exist in MinIO. Create it there to copy its objects");
             }

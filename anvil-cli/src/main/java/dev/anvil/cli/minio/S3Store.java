@@ -66,7 +66,7 @@ final class S3Store implements AutoCloseable {
                 HttpResponse<byte[]> response =
                         http.send(signed(request, BodyPublishers.ofString(body), TIMEOUT), BodyHandlers.ofByteArray());
                 if (response.statusCode() >= FIRST_ERROR) {
-                    throw failure(request, response.statusCode(), response.body());
+                    throw failure(request, response, response.body());
                 }
                 return new Response<>(headers(response), new String(response.body(), StandardCharsets.UTF_8));
             } catch (IOException e) {
@@ -109,7 +109,7 @@ final class S3Store implements AutoCloseable {
                 http.send(signed(request, BodyPublishers.noBody(), TIMEOUT), BodyHandlers.ofInputStream());
         if (response.statusCode() >= FIRST_ERROR) {
             try (InputStream body = response.body()) {
-                throw failure(request, response.statusCode(), body.readAllBytes());
+                throw failure(request, response, body.readAllBytes());
             }
         }
         return new Response<>(headers(response), response.body());
@@ -127,7 +127,7 @@ final class S3Store implements AutoCloseable {
                         TIMEOUT.plusSeconds(length / MIN_BYTES_PER_SECOND)),
                 BodyHandlers.ofByteArray());
         if (response.statusCode() >= FIRST_ERROR) {
-            throw failure(request, response.statusCode(), response.body());
+            throw failure(request, response, response.body());
         }
         return new Response<>(headers(response), new String(response.body(), StandardCharsets.UTF_8));
     }
@@ -153,11 +153,16 @@ final class S3Store implements AutoCloseable {
         return headers;
     }
 
-    private StoreFailure failure(StoreRequest request, int status, byte[] body) {
+    private StoreFailure failure(StoreRequest request, HttpResponse<?> response, byte[] body) {
+        int status = response.statusCode();
+        Map<String, String> headers = headers(response);
         String text = new String(body, StandardCharsets.UTF_8);
         String message = Xml.text(text, "Message").orElse(text);
         return new StoreFailure(
                 status,
+                "true".equals(headers.get("x-amz-delete-marker"))
+                        ? headers.getOrDefault("x-amz-version-id", "null")
+                        : "",
                 status + " " + Xml.text(text, "Code").orElse("") + " from " + endpoint.getRawAuthority() + " for "
                         + request.method() + " " + request.path() + ": "
                         + message.substring(0, Math.min(message.length(), MAX_MESSAGE)));

@@ -6,16 +6,20 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What can change in an existing version.
  *
+ * @param metadata the headers that both stores return alike
  * @param retentionMode null if the version has no retention
  */
 record VersionSettings(
+        Map<String, String> metadata,
         Map<String, String> tags,
         @Nullable String retentionMode,
         @Nullable Instant retainUntil,
@@ -23,15 +27,31 @@ record VersionSettings(
     static final String MODE = "x-amz-object-lock-mode";
     static final String RETAIN_UNTIL = "x-amz-object-lock-retain-until-date";
     static final String LEGAL_HOLD = "x-amz-object-lock-legal-hold";
+    private static final Set<String> COMPARED = Set.of("content-type", "cache-control", "content-disposition");
+
+    /** The stores encode other characters differently. */
+    private static final Pattern PLAIN = Pattern.compile("(?!=\\?)[ -~]+");
 
     /** @param headers with names in lower case */
     static VersionSettings of(Map<String, String> headers, Map<String, String> tags) {
         String until = headers.getOrDefault(RETAIN_UNTIL, "");
         return new VersionSettings(
+                metadata(headers),
                 tags,
                 until.isEmpty() ? null : headers.get(MODE),
                 until.isEmpty() ? null : OffsetDateTime.parse(until).toInstant(),
                 "ON".equals(headers.get(LEGAL_HOLD)));
+    }
+
+    private static Map<String, String> metadata(Map<String, String> headers) {
+        Map<String, String> metadata = new TreeMap<>(Map.of("content-type", "binary/octet-stream"));
+        headers.forEach((name, value) -> {
+            if ((COMPARED.contains(name) || name.startsWith("x-amz-meta-"))
+                    && PLAIN.matcher(value).matches()) {
+                metadata.put(name, value);
+            }
+        });
+        return metadata;
     }
 
     /** Parses tags such as {@code team=pets&year=2026}. */

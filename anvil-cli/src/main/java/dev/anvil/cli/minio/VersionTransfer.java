@@ -1,11 +1,16 @@
 package dev.anvil.cli.minio;
 
+import dev.anvil.cli.minio.MinioImport.Mode;
 import dev.anvil.cli.minio.S3Store.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +43,9 @@ final class VersionTransfer {
     /** Anvil then stores the version even if it was deleted there. */
     private static final Map<String, String> RESTORE = Map.of("x-amz-anvil-restores", "true");
 
+    private static final String STATUS = "x-amz-replication-status";
+    private static final String ENCRYPTION = "x-amz-server-side-encryption";
+    private static final int MAX_PARTS = 10_000;
     private static final String CHECKSUM = "x-amz-checksum-";
     private static final Map<String, String> WITH_CHECKSUMS = Map.of(CHECKSUM + "mode", "ENABLED");
     private static final List<String> METADATA = List.of(
@@ -54,13 +62,16 @@ final class VersionTransfer {
     private final S3Store to;
     private final String bucket;
     private final boolean objectLock;
+    private final Mode mode;
+    private final InstantSource clock = InstantSource.system();
 
     /** @param objectLock whether the bucket has object lock */
-    VersionTransfer(S3Store from, S3Store to, String bucket, boolean objectLock) {
+    VersionTransfer(S3Store from, S3Store to, String bucket, boolean objectLock, Mode mode) {
         this.from = from;
         this.to = to;
         this.bucket = bucket;
         this.objectLock = objectLock;
+        this.mode = mode;
     }
 
     void copy(ListedVersion version) throws IOException, InterruptedException {
@@ -70,14 +81,21 @@ final class VersionTransfer {
                     .with(RESTORE)
                     .with(Map.of("x-minio-source-deletemarker", "true")));
         } else if (version.isMultipart()) {
-            copyParts(version);
+            try {
+                copyParts(version, List.of());
+            } catch (StoreFailure e) {
+                if (!e.isMissingPart()) {
+                    throw e;
+                }
+                copyParts(version, rangesOfParts(version));
+            }
         } else {
             copyWhole(version);
         }
     }
 
     private static Map<String, String> original(ListedVersion version) {
-        return Map.of(REPLICA, "true", MODIFIED, version.modified().toString(), "x-amz-replication-status", "REPLICA");
+        return Map.of(REPLICA, "true", MODIFIED, version.modified().toString(), STATUS, "REPLICA");
     }
 
     private void copyWhole(ListedVersion version) throws IOException, InterruptedException {
@@ -110,7 +128,36 @@ final class VersionTransfer {
         }
     }
 
-    private void copyParts(ListedVersion version) throws IOException, InterruptedException {
+    /** If the numbers of the parts have gaps, MinIO does not return the parts by their numbers. */
+    private List<String> rangesOfParts(ListedVersion version) throws IOException, InterruptedException {
+        String attributes = from.send(StoreRequest.of("GET", bucket, version)
+                        .with("attributes", "")
+                        .with(Map.of(
+                                "x-amz-object-attributes",
+                                "ObjectParts",
+                                "x-amz-max-parts",
+                                String.valueOf(MAX_PARTS))))
+                .body();
+        List<String> ranges = new ArrayList<>();
+        long start = 0;
+        try {
+            for (String size : Xml.texts(attributes, "Size")) {
+                long end = start + Long.parseLong(size);
+                ranges.add("bytes=" + start + "-" + (end - 1));
+                start = end;
+            }
+        } catch (XMLStreamException e) {
+            throw new IOException("invalid list of parts: " + e.getMessage(), e);
+        }
+        if (start != version.size() || ranges.isEmpty()) {
+            throw new IOException("the sizes of its parts are unknown, because their numbers have gaps and it is"
+                    + " encrypted or compressed. Upload it to MinIO again");
+        }
+        return ranges;
+    }
+
+    /** @param ranges those of the parts, which are then copied without checksums; empty to read them by number */
+    private void copyParts(ListedVersion version, List<String> ranges) throws IOException, InterruptedException {
         StoreRequest source = StoreRequest.of("GET", bucket, version);
         Response<InputStream> head = open(version, StoreRequest.of("HEAD", bucket, version));
         head.body().close();
@@ -118,7 +165,7 @@ final class VersionTransfer {
                         to.send(StoreRequest.of("POST", bucket, version)
                                         .with("uploads", "")
                                         .with(headers(version, head))
-                                        .with(checksum(head, true)))
+                                        .with(ranges.isEmpty() ? checksum(head, true) : Map.of()))
                                 .body(),
                         "UploadId")
                 .orElseThrow(() -> new IOException(to + " has sent no upload id"));
@@ -127,8 +174,14 @@ final class VersionTransfer {
             StringBuilder parts = new StringBuilder("<CompleteMultipartUpload>");
             int count = 1;
             for (int number = 1; number <= count; number++) {
-                Response<InputStream> part = open(version, source.with("partNumber", String.valueOf(number)));
-                count = Integer.parseInt(part.headers().getOrDefault("x-amz-mp-parts-count", "1"));
+                Response<InputStream> part;
+                if (ranges.isEmpty()) {
+                    part = open(version, source.with("partNumber", String.valueOf(number)));
+                    count = Integer.parseInt(part.headers().getOrDefault("x-amz-mp-parts-count", "1"));
+                } else {
+                    part = open(version, source.with(Map.of("range", ranges.get(number - 1))));
+                    count = ranges.size();
+                }
                 try (InputStream content = part.body()) {
                     Response<String> stored = to.upload(
                             target.as("PUT")
@@ -165,23 +218,24 @@ final class VersionTransfer {
         }
     }
 
-    /** Checks a copy that exists already. */
-    void requireSameContent(ListedVersion version, ListedVersion copy) throws IOException, InterruptedException {
-        if (copy.deleteMarker() || copy.size() != version.size()) {
-            throw new IOException("the copy has other content");
-        }
-        if (!copy.etag().equals(version.etag())) {
-            requireSameTag(version, from.send(StoreRequest.of("HEAD", bucket, version)), copy.etag());
+    /** Returns whether a copy that exists already has the content of the version. */
+    boolean hasSameContent(ListedVersion version, ListedVersion copy) throws IOException, InterruptedException {
+        return copy.deleteMarker() == version.deleteMarker()
+                && copy.size() == version.size()
+                && (copy.etag().equals(version.etag())
+                        || hasNamedKey(from.send(StoreRequest.of("HEAD", bucket, version))));
+    }
+
+    private static void requireSameTag(ListedVersion version, Response<?> source, String stored) throws IOException {
+        String tag = stored.replace("\"", "");
+        if (!tag.equals(version.etag()) && !hasNamedKey(source)) {
+            throw new IOException("the copy has the entity tag " + tag + " instead of " + version.etag());
         }
     }
 
     /** The entity tag of an object that is encrypted with a named key does not follow from its content. */
-    private static void requireSameTag(ListedVersion version, Response<?> source, String stored) throws IOException {
-        String tag = stored.replace("\"", "");
-        if (!tag.equals(version.etag())
-                && !source.header("x-amz-server-side-encryption").equals("aws:kms")) {
-            throw new IOException("the copy has the entity tag " + tag + " instead of " + version.etag());
-        }
+    private static boolean hasNamedKey(Response<?> source) {
+        return source.header(ENCRYPTION).equals("aws:kms");
     }
 
     private static Map<String, String> checksum(Response<?> source, boolean isUpload) {
@@ -221,6 +275,10 @@ final class VersionTransfer {
                 headers.put(name, value);
             }
         });
+        // MinIO cannot encrypt without a key server.
+        if (mode != Mode.BACK && !source.header(ENCRYPTION).isEmpty()) {
+            headers.put(ENCRYPTION, source.header(ENCRYPTION));
+        }
         VersionSettings settings = version.settings();
         headers.putAll((settings == null ? settings(from, version) : settings).toHeaders());
         if (objectLock) {
@@ -282,25 +340,35 @@ final class VersionTransfer {
     }
 
     /** Gives the copy the present settings of its original. Returns whether they were different. */
-    boolean changeSettings(ListedVersion version) throws IOException, InterruptedException {
+    boolean changeSettings(ListedVersion version, ListedVersion copy) throws IOException, InterruptedException {
         VersionSettings listed = version.settings();
         VersionSettings wanted = listed == null ? settings(from, version) : listed;
         VersionSettings present = settings(to, version);
+        // MinIO can change the metadata of a version. Its listings also contain entries that reads do not return.
+        if (!wanted.metadata().equals(present.metadata())
+                && !settings(from, version).metadata().equals(present.metadata())) {
+            replace(copy, version.withModified(copy.modified()));
+            return true;
+        }
         StoreRequest put = StoreRequest.of("PUT", bucket, version);
+        boolean changed = false;
         if (!wanted.tags().equals(present.tags())) {
             to.send(put.with("tagging", ""), taggingDocument(wanted.tags()));
+            changed = true;
         }
         if (wanted.legalHold() != present.legalHold()) {
             to.send(
                     put.with("legal-hold", ""),
                     "<LegalHold><Status>" + (wanted.legalHold() ? "ON" : "OFF") + "</Status></LegalHold>");
+            changed = true;
         }
         if (!wanted.hasSameRetention(present)) {
             to.send(
                     put.with("retention", "").with(Map.of("x-amz-bypass-governance-retention", "true")),
                     wanted.retentionDocument());
+            changed = true;
         }
-        return !wanted.equals(present);
+        return changed;
     }
 
     private static String taggingDocument(Map<String, String> tags) {
@@ -310,32 +378,30 @@ final class VersionTransfer {
                 .collect(Collectors.joining("", "<Tagging><TagSet>", "</TagSet></Tagging>"));
     }
 
-    /** Compares the current version of a key that the source does not list. */
-    void copyHidden(String key, ImportProgress progress) throws IOException, InterruptedException {
-        Optional<Response<String>> found = from.findResponse(StoreRequest.of("HEAD", bucket, key));
-        if (found.isEmpty()) {
-            // The object was deleted; its folder remains for the older versions.
-            return;
-        }
-        Response<String> head = found.get();
-        ListedVersion version = new ListedVersion(
-                key,
-                head.headers().getOrDefault("x-amz-version-id", "null").replace("-", ""),
-                false,
-                ZonedDateTime.parse(head.header("last-modified"), DateTimeFormatter.RFC_1123_DATE_TIME)
-                        .toInstant(),
-                head.header("etag").replace("\"", ""),
-                Long.parseLong(head.header("content-length")),
-                null);
-        progress.compared(1);
-        for (ListedVersion copy : VersionListing.of(to, bucket, key)) {
-            if (copy.id().equals(version.id()) && !copy.modified().isBefore(version.modified())) {
-                requireSameContent(version, copy);
-                return;
+    /** Returns the current version of a key that the source does not list. Its time is not exact. */
+    Optional<ListedVersion> currentVersion(String key) throws IOException, InterruptedException {
+        try {
+            Response<String> head = from.send(StoreRequest.of("HEAD", bucket, key));
+            return Optional.of(new ListedVersion(
+                    key,
+                    head.headers().getOrDefault("x-amz-version-id", "null").replace("-", ""),
+                    false,
+                    ZonedDateTime.parse(head.header("last-modified"), DateTimeFormatter.RFC_1123_DATE_TIME)
+                            .toInstant(),
+                    head.header("etag").replace("\"", ""),
+                    Long.parseLong(head.header("content-length")),
+                    null));
+        } catch (StoreFailure e) {
+            if (!e.isNotFound()) {
+                throw e;
             }
+            Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+            return e.deleteMarker().map(id -> new ListedVersion(key, id.replace("-", ""), true, now, "", 0, null));
         }
-        copy(version);
-        progress.copied(version);
+    }
+
+    List<ListedVersion> copiesOf(String key) throws IOException, InterruptedException {
+        return VersionListing.of(to, bucket, key);
     }
 
     boolean isMissingInSource(ListedVersion version) throws IOException, InterruptedException {
@@ -350,7 +416,26 @@ final class VersionTransfer {
         }
     }
 
-    void delete(ListedVersion version) throws IOException, InterruptedException {
-        to.send(StoreRequest.of("DELETE", bucket, version).with(Map.of("x-amz-bypass-governance-retention", "true")));
+    void replace(ListedVersion copy, ListedVersion version) throws IOException, InterruptedException {
+        delete(copy);
+        copy(version);
+    }
+
+    /** Deletes a copy. What applications have written to Anvil is only deleted with {@link Mode#AGAIN}. */
+    void delete(ListedVersion copy) throws IOException, InterruptedException {
+        if (mode != Mode.AGAIN && isWrittenToAnvil(copy)) {
+            throw new IOException("it was written to Anvil and is kept. To delete it, use --again");
+        }
+        try {
+            to.send(StoreRequest.of("DELETE", bucket, copy).with(Map.of("x-amz-bypass-governance-retention", "true")));
+        } catch (IOException e) {
+            throw new IOException("the outdated copy in Anvil cannot be deleted: " + e.getMessage(), e);
+        }
+    }
+
+    private boolean isWrittenToAnvil(ListedVersion copy) throws IOException, InterruptedException {
+        return copy.deleteMarker()
+                ? copy.hasIdOfAnvil()
+                : to.send(StoreRequest.of("HEAD", bucket, copy)).header(STATUS).isEmpty();
     }
 }

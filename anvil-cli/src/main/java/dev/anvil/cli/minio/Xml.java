@@ -1,6 +1,8 @@
 package dev.anvil.cli.minio;
 
 import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -26,6 +28,19 @@ final class Xml {
 
     static String escape(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+    }
+
+    /** Returns the texts of all elements with this name. */
+    static List<String> texts(String document, String element) throws XMLStreamException {
+        List<String> texts = new ArrayList<>();
+        XMLStreamReader reader = reader(document);
+        while (reader.hasNext()) {
+            if (reader.next() == XMLStreamConstants.START_ELEMENT
+                    && reader.getLocalName().equals(element)) {
+                texts.add(reader.getElementText());
+            }
+        }
+        return texts;
     }
 
     /** Returns the text of the first element with this name, or empty if there is none or the text is no XML. */

@@ -1,6 +1,5 @@
 package dev.anvil.gateway.content;
 
-import java.io.UncheckedIOException;
 import dev.anvil.blob.BlobReader;
 import dev.anvil.blob.BlobSink;
 import dev.anvil.blob.DamageListener;
@@ -24,6 +23,7 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +77,8 @@ public final class ContentReader {
      */
     public boolean isLost(ObjectVersion version) {
         try {
-            for (PartLayout part : version.parts().stream().limit(MAX_PROBED_BLOBS).toList()) {
+            for (PartLayout part :
+                    version.parts().stream().limit(MAX_PROBED_BLOBS).toList()) {
                 BlobLayout blob = part.blob();
                 long stripe = Math.min(blob.length(), (long) blob.scheme().data() * blob.unitBytes());
                 read(part, null, new Progress(new ByteRange(part.offset(), stripe), OutputStream.nullOutputStream()));

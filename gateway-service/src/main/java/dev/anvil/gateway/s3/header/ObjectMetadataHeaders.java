@@ -1,12 +1,12 @@
 package dev.anvil.gateway.s3.header;
 
-import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.EncodedHeaders;
+import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.RequestHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
