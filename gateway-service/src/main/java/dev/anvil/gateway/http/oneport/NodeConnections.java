@@ -1,5 +1,6 @@
 package dev.anvil.gateway.http.oneport;
 
+import dev.anvil.runtime.port.UnverifiedConnections;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -9,8 +10,6 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import java.net.InetSocketAddress;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
@@ -19,13 +18,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
-import org.jspecify.annotations.Nullable;
 
 /** Accepts the connections of other nodes on the shared port. */
 final class NodeConnections {
     /**
      * A handshake occupies about 100 KiB and takes milliseconds. Clients without a certificate could start many of
-     * them, so a new one ends the oldest.
+     * them, so a new one ends another.
      */
     private static final int MAX_HANDSHAKES = 32;
 
@@ -36,17 +34,17 @@ final class NodeConnections {
      * Computes the handshakes, so that clients that start many of them cannot occupy the threads that serve all
      * connections. Handshakes that find no place in the queue fail, and other nodes try again.
      */
-    private static final Executor HANDSHAKE_THREAD = new ThreadPoolExecutor(
+    private static final ThreadPoolExecutor HANDSHAKE_THREAD = new ThreadPoolExecutor(
             0,
             1,
             1,
             TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(MAX_HANDSHAKES),
+            new ArrayBlockingQueue<>(2 * MAX_HANDSHAKES),
             Thread.ofPlatform().daemon().name("node-handshakes").factory());
 
     private final SslContext context;
     private final Supplier<Optional<InetSocketAddress>> server;
-    private final Deque<Channel> handshakes = new ArrayDeque<>();
+    private final UnverifiedConnections handshakes = new UnverifiedConnections(MAX_HANDSHAKES);
 
     NodeConnections(NodePort port) {
         try {
@@ -63,13 +61,13 @@ final class NodeConnections {
 
     /** Returns the handler for a new connection, which is closed if the client has no certificate of the cluster. */
     SslHandler newHandler(ByteBufAllocator buffers, Channel client, Runnable accepted) {
-        addHandshake(client);
-        SslHandler handler = context.newHandler(buffers, HANDSHAKE_THREAD);
+        handshakes.add(client);
+        SslHandler handler = context.newHandler(buffers, handshakeThreadFor(client));
         SSLParameters parameters = handler.engine().getSSLParameters();
         parameters.setNamedGroups(KEY_EXCHANGES);
         handler.engine().setSSLParameters(parameters);
         handler.handshakeFuture().addListener(handshake -> {
-            removeHandshake(client);
+            handshakes.remove(client);
             if (handshake.isSuccess()) {
                 accepted.run();
             } else {
@@ -79,22 +77,12 @@ final class NodeConnections {
         return handler;
     }
 
-    private void addHandshake(Channel client) {
-        @Nullable Channel oldest;
-        synchronized (handshakes) {
-            oldest = handshakes.size() >= MAX_HANDSHAKES ? handshakes.pollFirst() : null;
-            handshakes.addLast(client);
-        }
-        if (oldest != null) {
-            // Channel.close() would wait until the client has received the end of the TLS connection.
-            oldest.eventLoop().execute(() -> oldest.unsafe().close(oldest.voidPromise()));
-        }
-    }
-
-    private void removeHandshake(Channel client) {
-        synchronized (handshakes) {
-            handshakes.remove(client);
-        }
+    /** Tasks of displaced connections leave the queue, so that they do not take the places of other connections. */
+    private static Executor handshakeThreadFor(Channel client) {
+        return task -> {
+            HANDSHAKE_THREAD.execute(task);
+            client.closeFuture().addListener(_ -> HANDSHAKE_THREAD.remove(task));
+        };
     }
 
     /** Relays a connection after its handshake. Other nodes connect again until this one has started. */

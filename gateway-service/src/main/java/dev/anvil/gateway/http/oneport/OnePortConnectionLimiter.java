@@ -1,8 +1,10 @@
 package dev.anvil.gateway.http.oneport;
 
+import dev.anvil.runtime.port.UnverifiedConnections;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,6 +18,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class OnePortConnectionLimiter {
     /** The value of {@code idleSinceNanos} for busy connections. Idle connections never have it. */
     private static final long BUSY = 0;
+
+    /** While all connections are busy, there can be this many times the limit. Further ones are refused. */
+    private static final int BUSY_FACTOR = 2;
 
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final int limit;
@@ -68,17 +73,28 @@ final class OnePortConnectionLimiter {
         return connections.size();
     }
 
-    Connection add(Channel channel) {
-        if (connections.size() >= limit) {
-            long now = System.nanoTime();
-            connections.stream()
-                    .filter(connection -> connection.idleSinceNanos != BUSY && connection.channel.isActive())
-                    .max(Comparator.comparingLong(connection -> now - connection.idleSinceNanos))
-                    .ifPresent(oldest -> oldest.channel.close());
-        }
+    synchronized Connection add(Channel channel) {
         Connection added = new Connection(channel);
+        if (connections.size() >= limit && !displaceIdle() && connections.size() >= BUSY_FACTOR * limit) {
+            UnverifiedConnections.closeAtOnce(channel);
+            return added;
+        }
         connections.add(added);
         channel.closeFuture().addListener(_ -> connections.remove(added));
         return added;
+    }
+
+    /** Returns whether there was an idle connection. */
+    private boolean displaceIdle() {
+        long now = System.nanoTime();
+        Optional<Connection> oldest = connections.stream()
+                .filter(connection -> connection.idleSinceNanos != BUSY)
+                .max(Comparator.comparingLong(connection -> now - connection.idleSinceNanos));
+        oldest.ifPresent(connection -> {
+            // At once, so that the next connection displaces another one.
+            connections.remove(connection);
+            UnverifiedConnections.closeAtOnce(connection.channel);
+        });
+        return oldest.isPresent();
     }
 }

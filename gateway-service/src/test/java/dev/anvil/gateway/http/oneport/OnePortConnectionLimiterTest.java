@@ -2,10 +2,14 @@ package dev.anvil.gateway.http.oneport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.netty.util.concurrent.Promise;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.stream.Stream;
@@ -37,6 +41,35 @@ class OnePortConnectionLimiterTest {
         Client late = new Client();
         late.startAll();
         assertThat(late.requests).isNotEmpty();
+    }
+
+    @Test
+    void eachNewConnectionClosesAnotherIdleOneWithoutWaitingForItsClient() {
+        List<EmbeddedChannel> channels = new ArrayList<>();
+        for (int i = 0; i < 3 * CONNECTIONS; i++) {
+            channels.add(new EmbeddedChannel(new DelayedClose()));
+            var _ = limiter.add(channels.getLast());
+        }
+        channels.forEach(EmbeddedChannel::runPendingTasks);
+        assertThat(channels)
+                .filteredOn(EmbeddedChannel::isOpen)
+                .hasSize(CONNECTIONS)
+                .contains(channels.getLast());
+    }
+
+    @Test
+    void busyConnectionsAreKeptAndLimited() {
+        List<EmbeddedChannel> channels =
+                Stream.generate(EmbeddedChannel::new).limit(3 * CONNECTIONS).toList();
+        channels.forEach(channel -> limiter.add(channel).markBusy());
+        channels.forEach(EmbeddedChannel::runPendingTasks);
+        assertThat(channels).filteredOn(EmbeddedChannel::isOpen).isEqualTo(channels.subList(0, 2 * CONNECTIONS));
+    }
+
+    /** Like gRPC's handler, which waits for the client's answer to a ping. */
+    private static final class DelayedClose extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void close(ChannelHandlerContext context, ChannelPromise closed) {}
     }
 
     private final class Client {

@@ -2,54 +2,86 @@ package dev.anvil.runtime.port;
 
 import dev.anvil.runtime.memory.MemoryAccount;
 import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
 
 /**
- * Limits the connections that have not proven the cluster secret yet. A new one displaces the oldest. Services prove it
- * with their first call, so only other clients keep such connections open.
+ * Limits the connections that have not proven yet that they belong to the cluster. Services prove it at once, so only
+ * other clients keep such connections open. A new one displaces the oldest one of the address that has the most, so
+ * that a client with many new connections displaces only its own.
  */
-final class UnverifiedConnections {
+public final class UnverifiedConnections {
     /** The objects of Netty and gRPC for a connection with full tables of compressed headers. */
     private static final int CONNECTION_BYTES = 16 << 10;
 
-    /** Oldest first. */
-    private final Set<Channel> connections = new LinkedHashSet<>();
+    /** Each client has all addresses of an IPv6 network with this prefix. */
+    private static final int NETWORK_BYTES = 8;
 
+    /** Addresses and their connections, both oldest first. */
+    private final Map<String, SequencedSet<Channel>> connections = new LinkedHashMap<>();
+
+    private final Map<Channel, String> addresses = new HashMap<>();
     private final int limit;
 
+    public UnverifiedConnections(int limit) {
+        this.limit = limit;
+    }
+
     UnverifiedConnections(MemoryAccount memory) {
-        this.limit = memory.maxItems(CONNECTION_BYTES);
+        this(memory.maxItems(CONNECTION_BYTES));
         memory.countOutside(() -> (long) size() * CONNECTION_BYTES);
     }
 
-    synchronized int size() {
-        return connections.size();
+    /** {@link Channel#close} would pass the handlers of gRPC and TLS, which wait for the client for seconds. */
+    public static void closeAtOnce(Channel connection) {
+        connection.eventLoop().execute(() -> connection.unsafe().close(connection.voidPromise()));
     }
 
-    void add(Channel connection) {
-        Channel displaced = addAndDisplace(connection);
-        if (displaced != null) {
-            // Channel.close() would pass gRPC's handler, which waits 10 seconds for the client.
-            displaced.eventLoop().execute(() -> displaced.unsafe().close(displaced.voidPromise()));
-        }
+    synchronized int size() {
+        return addresses.size();
+    }
+
+    public void add(Channel connection) {
+        addAndDisplace(connection).ifPresent(UnverifiedConnections::closeAtOnce);
         connection.closeFuture().addListener(_ -> remove(connection));
     }
 
-    private synchronized @Nullable Channel addAndDisplace(Channel connection) {
-        @Nullable
-        Channel oldest =
-                connections.size() < limit ? null : connections.iterator().next();
-        if (oldest != null) {
-            connections.remove(oldest);
-        }
-        connections.add(connection);
-        return oldest;
+    private synchronized Optional<Channel> addAndDisplace(Channel connection) {
+        Optional<Channel> displaced = addresses.size() < limit
+                ? Optional.empty()
+                : connections.values().stream()
+                        .max(Comparator.comparingInt(SequencedSet::size))
+                        .map(SequencedSet::getFirst);
+        displaced.ifPresent(this::remove);
+        String address = addressOf(connection);
+        addresses.put(connection, address);
+        connections.computeIfAbsent(address, _ -> new LinkedHashSet<>()).add(connection);
+        return displaced;
     }
 
-    /** Called when the connection has proven the cluster secret, or is closed. */
-    synchronized void remove(Channel connection) {
-        connections.remove(connection);
+    private static String addressOf(Channel connection) {
+        if (connection.remoteAddress() instanceof InetSocketAddress client) {
+            return HexFormat.of().formatHex(Arrays.copyOf(client.getAddress().getAddress(), NETWORK_BYTES));
+        }
+        return "";
+    }
+
+    /** Called when the connection has proven that it belongs to the cluster, or is closed. */
+    public synchronized void remove(Channel connection) {
+        String address = addresses.remove(connection);
+        if (address != null) {
+            connections.computeIfPresent(address, (_, others) -> {
+                others.remove(connection);
+                return others.isEmpty() ? null : others;
+            });
+        }
     }
 }
