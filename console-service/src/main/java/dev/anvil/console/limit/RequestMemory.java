@@ -1,5 +1,6 @@
 package dev.anvil.console.limit;
 
+import dev.anvil.runtime.http.ConnectionActivityValve;
 import dev.anvil.runtime.memory.MemoryAccount;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
@@ -57,12 +58,13 @@ public final class RequestMemory {
         return true;
     }
 
-    /** Reserves memory, or refuses the request. */
+    /** Reserves memory for a transfer, which may then be slow, or refuses the request. */
     public void reserve(HttpServletRequest request, long bytes) {
         if (!tryReserve(request, bytes)) {
             throw new ResponseStatusException(
                     HttpStatus.SERVICE_UNAVAILABLE, "Many files are being transferred. Try again in a moment.");
         }
+        ConnectionActivityValve.markAdmitted(request);
     }
 
     void release(HttpServletRequest request) {

@@ -5,6 +5,7 @@ import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.s3.ErrorResponseXml;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.runtime.http.ConnectionActivityValve;
 import dev.anvil.runtime.request.RequestIdContext;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -107,6 +108,9 @@ final class GatewayServlet extends HttpServlet {
             }
             closeIfBodyIsUnread(request, response, state);
             state.setResponse(s3Response);
+            if (state.isAdmitted()) {
+                ConnectionActivityValve.markAdmitted(request);
+            }
             writer.write(s3Response, state.responseHeaders());
         } catch (IOException | RuntimeException e) {
             S3ErrorException error = ExceptionMapping.toS3(e, state.id(), stopping.getAsBoolean());

@@ -140,6 +140,10 @@ final class HttpRequestState implements AutoCloseable {
         return clientDisconnected ? CLIENT_CLOSED_REQUEST : status;
     }
 
+    boolean isAdmitted() {
+        return place != null;
+    }
+
     boolean bodyWasRead() {
         return body != null && body.isRead();
     }

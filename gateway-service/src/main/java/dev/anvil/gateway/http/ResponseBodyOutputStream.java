@@ -61,7 +61,12 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
 
     @Override
     public void flush() throws IOException {
-        buffered.flush();
+        transfer.startWait();
+        try {
+            buffered.flush();
+        } finally {
+            transfer.endWait(0);
+        }
     }
 
     @Override

@@ -62,7 +62,14 @@ final class ResponseWriter {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         response.setContentLength(bytes.length);
         if (!headRequest) {
-            response.getOutputStream().write(bytes);
+            // Tomcat sends the text at once, while the request has its place. Waiting requests can end this wait.
+            transfer.responseStarted();
+            transfer.startWait();
+            try {
+                response.getOutputStream().write(bytes);
+            } finally {
+                transfer.endWait(bytes.length);
+            }
         }
     }
 

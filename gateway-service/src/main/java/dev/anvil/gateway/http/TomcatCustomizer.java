@@ -104,7 +104,6 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
         set(connector, "maxHttpRequestHeaderSize", String.valueOf(MAX_HEADER_BYTES));
         // Responses return the stored headers of an upload and add their own.
         set(connector, "maxHttpResponseHeaderSize", String.valueOf(2 * MAX_HEADER_BYTES));
-        set(connector, "maxKeepAliveRequests", "-1");
         set(connector, "continueResponseTiming", "onRead");
         set(connector, "maxSwallowSize", String.valueOf(GatewayServlet.MAX_SWALLOWED_BYTES));
         set(connector, "keepAliveTimeout", String.valueOf(KEEP_ALIVE_TIMEOUT.toMillis()));

@@ -54,6 +54,9 @@ class HostileClientsIT {
     private static final long MAX_LIVE_HEAP_MIB = 384;
 
     private static final long MAX_LIVE_HEAP_AFTERWARDS_MIB = 256;
+    /** The connections of all ports at their limits. Drives fail if the process cannot open files. */
+    private static final long MAX_DESCRIPTORS = 4_000;
+
     private static final long MORE_THREADS = 100;
     private static final long MORE_DESCRIPTORS = 60;
     private static final Duration RECOVERY = Duration.ofSeconds(90);
@@ -165,11 +168,17 @@ class HostileClientsIT {
         }
     }
 
-    /** Returns the size of the live heap near the end of the attack, while the attack holds what it has occupied. */
+    /**
+     * Returns the size of the live heap near the end of the attack, while the attack holds what it has occupied. Fails
+     * if the process has too many open files then.
+     */
     private static Future<Long> measureLater(SuiteProcess process) {
         Deadline almostEnd = Deadline.after(ATTACK.multipliedBy(3).dividedBy(4));
         FutureTask<Long> heap = new FutureTask<>(() -> {
             almostEnd.pause(ATTACK);
+            assertThat(Footprint.of(process.handle()).descriptors())
+                    .as("file descriptors during the attack")
+                    .isLessThan(MAX_DESCRIPTORS);
             long mebibytes = Footprint.heapMiB(process.handle());
             System.out.println("  " + mebibytes + " MiB of live heap during the attack");
             return mebibytes;

@@ -15,6 +15,8 @@ import java.util.SplittableRandom;
  */
 final class Http2Frames implements Attack {
     static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+    static final String PREFACE_AND_SETTINGS = new String(PREFACE, StandardCharsets.US_ASCII) + "\0\0\0\4\0\0\0\0\0";
+
     private static final int CONNECTIONS = 12;
     private static final int FRAMES = 2_000;
     private static final Duration TIMEOUT = Duration.ofMillis(100);

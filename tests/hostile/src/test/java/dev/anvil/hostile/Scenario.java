@@ -59,6 +59,20 @@ enum Scenario {
                     _ -> target.head("GET /public/small", "X-Slow: " + "a".repeat(8_000))
                             .strip(),
                     "a")),
+    IDLE_HTTP2_CONNECTIONS(
+            ANONYMOUS,
+            "connections whose clients do not confirm that they are closed",
+            (target, _) -> new HeldConnections(
+                    List.of(target.api()), 12 * Many.CONNECTIONS, _ -> Http2Frames.PREFACE_AND_SETTINGS, "")),
+    PIPELINED_REQUESTS(
+            ANONYMOUS,
+            "processors and connections for requests that are sent ahead, and whose responses are not read",
+            (target, _) -> new HeldConnections(
+                    List.of(target.s3()),
+                    Many.CONNECTIONS,
+                    _ -> target.head("GET /ready").repeat(4_000),
+                    ""),
+            "http HealthPage"),
     OPEN_CALLS(
             ANONYMOUS,
             "gRPC calls without a token that stay open",

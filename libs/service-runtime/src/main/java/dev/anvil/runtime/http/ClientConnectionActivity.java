@@ -1,7 +1,10 @@
 package dev.anvil.runtime.http;
 
 import java.io.IOException;
+import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
+import org.jspecify.annotations.Nullable;
 
 /** The state of a client's connection. */
 public final class ClientConnectionActivity {
@@ -13,13 +16,17 @@ public final class ClientConnectionActivity {
         /** The head of a request is incomplete, or the client still sends a body that the gateway does not read. */
         READING_HEAD,
         /** A request is being processed. */
-        PROCESSING
+        PROCESSING,
+        /** A request is being processed that has passed a limit for requests. It is never replaced. */
+        ADMITTED
     }
 
     private final SocketChannel socket;
     private volatile State state = State.NEW;
     private volatile long sinceNanos = System.nanoTime();
     private volatile boolean inputShutDown;
+    private volatile boolean outputShutDown;
+    private volatile @Nullable NioSocketWrapper socketWrapper;
 
     ClientConnectionActivity(SocketChannel socket) {
         this.socket = socket;
@@ -30,6 +37,20 @@ public final class ClientConnectionActivity {
             sinceNanos = System.nanoTime();
             state = newState;
         }
+    }
+
+    void setSocketWrapper(NioSocketWrapper wrapper) {
+        socketWrapper = wrapper;
+    }
+
+    /** Returns whether a response waits for a client that does not read, outside of an admitted request. */
+    boolean hasUnreadResponse() {
+        NioSocketWrapper wrapper = socketWrapper;
+        return wrapper != null
+                && wrapper.interestOpsHas(SelectionKey.OP_WRITE)
+                && state != State.ADMITTED
+                && !outputShutDown
+                && socket.isOpen();
     }
 
     State state() {
@@ -61,6 +82,7 @@ public final class ClientConnectionActivity {
     public void shutdown(boolean responseStarted) {
         shutdownInput();
         if (responseStarted) {
+            outputShutDown = true;
             try {
                 socket.shutdownOutput();
             } catch (IOException _) {

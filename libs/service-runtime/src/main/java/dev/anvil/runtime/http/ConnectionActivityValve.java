@@ -1,6 +1,7 @@
 package dev.anvil.runtime.http;
 
 import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
 import java.io.IOException;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
@@ -8,14 +9,27 @@ import org.apache.catalina.valves.ValveBase;
 
 /** Tells {@link FairHttp11Protocol} which connections have a request that is being processed. */
 public class ConnectionActivityValve extends ValveBase {
+    private static final String CONNECTION_ATTRIBUTE = ClientConnectionActivity.class.getName();
+
     public ConnectionActivityValve() {
         super(true);
+    }
+
+    /**
+     * Keeps the connection until the end of this request, even if its client reads slowly. The caller must limit the
+     * number of such requests.
+     */
+    public static void markAdmitted(ServletRequest request) {
+        if (request.getAttribute(CONNECTION_ATTRIBUTE) instanceof ClientConnectionActivity connection) {
+            connection.setState(ClientConnectionActivity.State.ADMITTED);
+        }
     }
 
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
         ClientConnectionActivity connection = FairHttp11Protocol.connection(request.getCoyoteRequest());
         connection.setState(ClientConnectionActivity.State.PROCESSING);
+        request.setAttribute(CONNECTION_ATTRIBUTE, connection);
         try {
             getNext().invoke(request, response);
         } finally {

@@ -22,6 +22,15 @@ public class FairHttp11Protocol extends Http11NioProtocol {
     /** Connections that are accepted above the limit while the replaced ones are being closed. */
     public static final int SPARE_CONNECTIONS = 32;
 
+    /**
+     * The connection is closed after this number of requests in a row that were ready when the previous one had ended.
+     * Its virtual thread does not wait between them, so a few clients that send requests ahead (pipelining) could
+     * otherwise occupy all processors.
+     */
+    static final int MAX_REQUESTS_IN_A_ROW = 32;
+
+    private static final long FULL_CHECK_MILLIS = 5;
+
     /** The index of the note with the {@link ClientConnectionActivity}. Tomcat uses the first indexes itself. */
     private static final int CONNECTION_NOTE = 20;
 
@@ -39,6 +48,20 @@ public class FairHttp11Protocol extends Http11NioProtocol {
                 connectionLimiter.add(socket, getMaxConnections() - SPARE_CONNECTIONS);
                 return super.setSocketOptions(socket);
             }
+
+            // Connections can start to wait for their clients after the last one was accepted.
+            @Override
+            protected void countUpOrAwaitConnection() throws InterruptedException {
+                while (isRunning() && !isPaused() && isFull()) {
+                    connectionLimiter.closeOldestUnread();
+                    Thread.sleep(FULL_CHECK_MILLIS);
+                }
+                super.countUpOrAwaitConnection();
+            }
+
+            private boolean isFull() {
+                return getMaxConnections() > 0 && getConnectionCount() >= getMaxConnections();
+            }
         });
         this.connectionLimiter = connectionLimiter;
     }
@@ -50,6 +73,7 @@ public class FairHttp11Protocol extends Http11NioProtocol {
 
     @Override
     public void start() throws Exception {
+        setMaxKeepAliveRequests(MAX_REQUESTS_IN_A_ROW);
         super.start();
         timeoutCheck = getUtilityExecutor()
                 .scheduleWithFixedDelay(
@@ -83,6 +107,8 @@ public class FairHttp11Protocol extends Http11NioProtocol {
             ClientConnectionActivity connection =
                     connectionLimiter.get(((NioChannel) socket.getSocket()).getIOChannel());
             request.setNote(CONNECTION_NOTE, connection);
+            connection.setSocketWrapper((NioEndpoint.NioSocketWrapper) socket);
+            socket.setKeepAliveLeft(MAX_REQUESTS_IN_A_ROW);
             connection.setState(ClientConnectionActivity.State.READING_HEAD);
             SocketState socketState = super.service(socket);
             if (socketState == SocketState.OPEN) {

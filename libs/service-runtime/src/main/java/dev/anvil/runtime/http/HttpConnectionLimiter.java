@@ -7,12 +7,13 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the connections of one port. If there are too many, a new one replaces the one that has been idle for the
- * longest time, or else the one with the oldest incomplete request head. Clients that send a byte now and then
- * therefore cannot block the port.
+ * longest time, or else the one with the oldest response that is not read, or else the one with the oldest incomplete
+ * request head. Clients that send a byte now and then, or that do not read, therefore cannot block the port.
  */
 final class HttpConnectionLimiter {
     /** At most a quarter of the connections may have an incomplete head, because each occupies a buffer in the heap. */
@@ -27,10 +28,23 @@ final class HttpConnectionLimiter {
             removeClosed();
             if (connections.size() >= limit) {
                 @Nullable ClientConnectionActivity idle = oldest(EnumSet.of(State.IDLE));
-                shutdownInput(idle == null ? oldest(WITHOUT_REQUEST) : idle);
+                if (idle != null) {
+                    idle.shutdownInput();
+                } else if (!closeOldestUnread()) {
+                    shutdownInput(oldest(WITHOUT_REQUEST));
+                }
             }
         }
         connections.put(socket, new ClientConnectionActivity(socket));
+    }
+
+    /** Returns whether there was a connection whose response is not read. */
+    boolean closeOldestUnread() {
+        @Nullable ClientConnectionActivity unread = oldest(ClientConnectionActivity::hasUnreadResponse);
+        if (unread != null) {
+            unread.shutdown(true);
+        }
+        return unread != null;
     }
 
     private static void shutdownInput(@Nullable ClientConnectionActivity connection) {
@@ -72,9 +86,13 @@ final class HttpConnectionLimiter {
     }
 
     private @Nullable ClientConnectionActivity oldest(Set<State> states) {
+        return oldest(connection -> states.contains(connection.state()) && connection.isOpen());
+    }
+
+    private @Nullable ClientConnectionActivity oldest(Predicate<ClientConnectionActivity> selected) {
         long now = System.nanoTime();
         return connections.values().stream()
-                .filter(connection -> states.contains(connection.state()) && connection.isOpen())
+                .filter(selected)
                 .max(Comparator.comparingLong(connection -> connection.ageNanos(now)))
                 .orElse(null);
     }
