@@ -22,7 +22,9 @@ final class FormValve extends ConnectionActivityValve {
         if (String.valueOf(request.getContentType()).startsWith(FORM)) {
             // That of all pages. Without it, Tomcat would assume another one.
             request.setCharacterEncoding("UTF-8");
-            if (request.getContentLengthLong() <= SMALL_FORM_BYTES && !receive(request)) {
+            // A form without a length can have any size. It is refused later, without being read.
+            long length = request.getContentLengthLong();
+            if (length >= 0 && length <= SMALL_FORM_BYTES && !receive(request)) {
                 response.sendError(HttpServletResponse.SC_BAD_REQUEST);
                 return;
             }

@@ -2,6 +2,7 @@ package dev.anvil.console.preview;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +34,7 @@ final class MarkdownRenderer {
             .attributeProviderFactory(_ -> MarkdownRenderer::setLinkAttributes)
             .build();
 
-    private static final class TooSlowException extends RuntimeException {
+    private static final class TooComplexException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
@@ -47,10 +48,10 @@ final class MarkdownRenderer {
             return Optional.empty();
         }
         try {
-            BoundedText html = new BoundedText(MAX_CHARACTERS);
+            LimitedHtml html = new LimitedHtml();
             HTML.render(new MarkdownRenderer().parse(markdown), html);
-            return html.isTruncated() ? Optional.empty() : Optional.of(html.toString());
-        } catch (TooSlowException _) {
+            return Optional.of(html.toString());
+        } catch (TooComplexException _) {
             return Optional.empty();
         }
     }
@@ -60,7 +61,8 @@ final class MarkdownRenderer {
         long cells = 0;
         long columns = 0;
         for (String line : (Iterable<String>) markdown.lines()::iterator) {
-            columns = line.isBlank()
+            // Other white space does not end a table.
+            columns = line.chars().allMatch(c -> c == ' ' || c == '\t')
                     ? 0
                     : Math.max(columns, line.chars().filter(c -> c == '|').count());
             cells += columns;
@@ -83,7 +85,18 @@ final class MarkdownRenderer {
 
     private void checkTime() {
         if (System.nanoTime() - startNanos > MAX_TIME.toNanos()) {
-            throw new TooSlowException();
+            throw new TooComplexException();
+        }
+    }
+
+    /** Ends the rendering at the limit, because each of many references can repeat a long address. */
+    private static final class LimitedHtml extends StringWriter {
+        @Override
+        public StringWriter append(CharSequence text) {
+            if (getBuffer().length() + text.length() > MAX_CHARACTERS) {
+                throw new TooComplexException();
+            }
+            return super.append(text);
         }
     }
 

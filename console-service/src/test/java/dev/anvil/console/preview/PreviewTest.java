@@ -33,11 +33,15 @@ class PreviewTest {
 
     /** Each of them would need gigabytes, minutes or a deep stack. */
     @ParameterizedTest
-    @ValueSource(strings = {"wide table", "long table", "references", "quotations"})
+    @ValueSource(
+            strings = {"wide table", "long table", "table without bars", "references", "long address", "quotations"})
     void complexMarkdownIsShownAsText(String kind) {
         String markdown = switch (kind) {
             case "wide table" -> "|a".repeat(5_000) + "\n" + "|-".repeat(5_000) + "\n" + "|\n".repeat(5_000);
             case "long table" -> "|a".repeat(50) + "\n" + "|-".repeat(50) + "\n" + "|\n".repeat(50_000);
+            case "table without bars" ->
+                "|a".repeat(5_000) + "\n" + "|-".repeat(5_000) + "\n\u2003\n" + "a\n".repeat(5_000);
+            case "long address" -> "[a]: http://host/" + "%".repeat(60_000) + "\n\n" + "[a] ".repeat(15_000);
             case "references" -> "[a]: <u".repeat(18_000);
             default -> ">".repeat(30_000);
         };

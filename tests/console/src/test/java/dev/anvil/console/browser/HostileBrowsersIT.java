@@ -167,6 +167,21 @@ class HostileBrowsersIT {
         }
     }
 
+    /** Otherwise each connection could occupy the memory of the largest form. */
+    @Test
+    void formWithoutALengthIsRefusedBeforeItIsRead() throws IOException {
+        try (Socket socket = new Socket(console.host(), console.port())) {
+            socket.setSoTimeout(10_000);
+            socket.getOutputStream()
+                    .write(("POST /sign-in HTTP/1.1\r\nHost: " + console.address() + "\r\nOrigin: " + console.url()
+                                    + "\r\nContent-Type: " + FORM + "\r\nTransfer-Encoding: chunked\r\n\r\n7ff00\r\na")
+                            .getBytes(ISO_8859_1));
+            assertThat(socket.getInputStream().readNBytes(12))
+                    .asString(ISO_8859_1)
+                    .isEqualTo("HTTP/1.1 413");
+        }
+    }
+
     /** Each file is small, and needs much memory or time when it is shown without limits. */
     @Test
     void previewsOfHostileFilesShareTheirMemory() throws Exception {
