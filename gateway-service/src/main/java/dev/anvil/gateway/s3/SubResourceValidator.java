@@ -44,6 +44,8 @@ record SubResourceValidator(S3Operation operation, RequestTarget target, boolean
     private static final Set<S3Operation> TAKES_REPLICAS =
             EnumSet.of(S3Operation.PUT_OBJECT, S3Operation.COPY_OBJECT, S3Operation.CREATE_MULTIPART_UPLOAD);
 
+    private static final List<String> SELECT_A_PART_OF_AN_OBJECT = List.of("versionId", "uploadId", "partNumber");
+
     void validate(Parameters parameters) {
         for (Parameters.Parameter parameter : parameters.all()) {
             String name = parameter.name();
@@ -63,6 +65,17 @@ record SubResourceValidator(S3Operation operation, RequestTarget target, boolean
                 // AWS adds new sub-resources every year, as parameters without a value.
                 throw new S3ErrorException(
                         S3ErrorCode.NOT_IMPLEMENTED, "The sub-resource '" + name + "' is not implemented.");
+            } else if (!isRead()) {
+                refuseOtherCase(name, parameter.value());
+            }
+        }
+    }
+
+    /** With {@code uploadid} or {@code VersionId}, a request would delete the current object instead. */
+    private static void refuseOtherCase(String name, String value) {
+        for (String known : SELECT_A_PART_OF_AN_OBJECT) {
+            if (known.equalsIgnoreCase(name) && !known.equals(name)) {
+                throw invalid("The parameter '" + name + "' must be written '" + known + "'.", name, value);
             }
         }
     }

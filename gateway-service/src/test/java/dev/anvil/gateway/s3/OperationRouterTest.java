@@ -97,6 +97,9 @@ class OperationRouterTest {
     @CsvSource(delimiter = '|', textBlock = """
                     PUT    | /b/k?uploadId=u              | INVALID_ARGUMENT
                     PUT    | /b/k?partNumber=1            | INVALID_ARGUMENT
+                    PUT    | /b/k?partnumber=1&uploadid=u | INVALID_ARGUMENT
+                    DELETE | /b/k?uploadid=u              | INVALID_ARGUMENT
+                    DELETE | /b/k?VersionId=1             | INVALID_ARGUMENT
                     PUT    | /b/k?versionId=1             | INVALID_ARGUMENT
                     PUT    | /b/k?acl&tagging             | INVALID_ARGUMENT
                     GET    | /b?acl&policy                | INVALID_ARGUMENT

@@ -6,20 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An element of a request document. Names have no namespace prefix, because clients differ in the namespaces that they
- * use. Records which children and texts were read, so that a document with others can be refused.
+ * use. Records which children, attributes and texts were read, so that a document with others can be refused.
  */
 public final class XmlElement {
     private final String name;
     private final Map<String, String> attributes;
+    private final Set<String> unreadAttributes;
     private final List<XmlElement> children = new ArrayList<>();
     private final StringBuilder text = new StringBuilder();
     private boolean read;
     private boolean textRead;
 
-    XmlElement(String name, Map<String, String> attributes) {
+    /** @param mustBeRead excludes attributes with a namespace, which XML libraries add, such as a schema's location */
+    XmlElement(String name, Map<String, String> attributes, Set<String> mustBeRead) {
+        this.unreadAttributes = mustBeRead;
         this.name = name;
         this.attributes = Map.copyOf(attributes);
     }
@@ -37,6 +41,7 @@ public final class XmlElement {
     }
 
     public Optional<String> attribute(String attribute) {
+        unreadAttributes.remove(attribute);
         return Optional.ofNullable(attributes.get(attribute));
     }
 
@@ -67,14 +72,18 @@ public final class XmlElement {
     }
 
     /**
-     * Refuses the document if it contains an element or a text that was not read. Without it, the document could mean
-     * something else: a misspelled restriction would leave a bucket public.
+     * Refuses the document if it contains an element, attribute or text that was not read. Without it, the document
+     * could mean something else: a misspelled restriction would leave a bucket public.
      */
     public void requireAllRead() {
         if (!textRead && !text.toString().isBlank()) {
             throw new S3ErrorException(
                     S3ErrorCode.MALFORMED_XML,
                     "The element '" + name + "' contains text between its elements. Nothing was changed.");
+        }
+        if (!unreadAttributes.isEmpty()) {
+            throw new S3ErrorException(S3ErrorCode.MALFORMED_XML, "The attribute '"
+                    + unreadAttributes.iterator().next() + "' of '" + name + "' is unknown. Nothing was changed.");
         }
         for (XmlElement child : children) {
             if (!child.read) {

@@ -177,12 +177,16 @@ public final class XmlReader {
         require(attributes <= MAX_ATTRIBUTES);
         names.add(reader.getLocalName());
         Map<String, String> values = new LinkedHashMap<>();
+        Set<String> withoutNamespace = new HashSet<>();
         for (int i = 0; i < reader.getAttributeCount(); i++) {
+            if (reader.getAttributePrefix(i).isEmpty()) {
+                withoutNamespace.add(reader.getAttributeLocalName(i));
+            }
             names.add(reader.getAttributeLocalName(i));
             values.put(reader.getAttributeLocalName(i), reader.getAttributeValue(i));
         }
         require(names.size() <= MAX_NAMES);
-        return new XmlElement(reader.getLocalName(), values);
+        return new XmlElement(reader.getLocalName(), values, withoutNamespace);
     }
 
     private static void require(boolean condition) {

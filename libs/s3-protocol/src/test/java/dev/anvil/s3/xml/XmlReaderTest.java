@@ -82,6 +82,8 @@ class XmlReaderTest {
         "<a>text</a>, a",
         "<a><b/>text</a>, a",
         "<a><b>text</b></a>, b",
+        "<a><b prefix=\"logs/\"/></a>, prefix",
+        "<a xmlns=\"s3\" xmlns:xsi=\"xsi\" xsi:schemaLocation=\"s3\"><b/></a>, ''",
     })
     void refusesElementsAndTextThatTheParserDoesNotRead(String document, String refused) {
         ThrowingCallable parse = () -> XmlReader.parse(bytes(document), "a", root -> root.child("b"));
