@@ -24,9 +24,10 @@ is_wanted() {
 trap stop TERM INT HUP
 echo $$ >"$marker"
 while :; do
-    began=$(date +%s)
     ANVIL_LAST_EXIT=$last "$@" &
     child=$!
+    # The signal may have arrived before the process id was known.
+    if [ -n "$stopping" ]; then stop; fi
     wait "$child"
     code=$?
     # A signal to this shell ends `wait` before the instance ends.
@@ -36,7 +37,8 @@ while :; do
     done
     child=
     # The file exists while an instance is ready, and after a crash.
-    if [ -e "$data/anvil.pid" ]; then served=yes; fi
+    was_ready=
+    if [ -e "$data/anvil.pid" ]; then served=yes was_ready=yes; fi
     case $code in
         0 | 129 | 130 | 143) # The instance was stopped: a regular exit, or HUP, INT or TERM.
             # It restarts with other settings if this was requested.
@@ -53,10 +55,16 @@ while :; do
     if [ -z "$served" ] || ! is_wanted; then break; fi
     rm -f "$data/anvil.pid" "$data/anvil.env" "$data/services.env"
 
-    if [ $(($(date +%s) - began)) -ge 600 ]; then failures=0; fi
+    last=$code
+    # Without a pause or a limit: otherwise a client that can cause a crash could stop the instance for good.
+    if [ -n "$was_ready" ]; then
+        failures=0
+        echo "anvil: ended with exit code $code; restarting"
+        continue
+    fi
     failures=$((failures + 1))
     if [ "$failures" -ge 10 ]; then
-        echo "anvil: ended with exit code $code, for the 10th time within 10 minutes of its start; it is not restarted"
+        echo "anvil: ended with exit code $code, for the 10th time in a row before it was ready; it is not restarted"
         break
     fi
     pause=$((1 << (failures - 1)))
@@ -65,7 +73,6 @@ while :; do
     sleep "$pause" &
     wait $!
     if ! is_wanted; then break; fi
-    last=$code
 done
 if [ "$(cat "$marker" 2>/dev/null)" = $$ ]; then rm -f "$marker"; fi
 exit "$code"

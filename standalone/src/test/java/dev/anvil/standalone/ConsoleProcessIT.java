@@ -65,8 +65,23 @@ class ConsoleProcessIT {
             await(
                     "the console is restarted",
                     () -> get(up, "ANVIL_CONSOLE", "/sign-in").isPresent());
+            ProcessHandle hanging = console(up);
+            assertThat(hanging.pid()).isNotEqualTo(console.pid());
+
+            await(
+                    "the console has reported its start",
+                    () -> get(up, "ANVIL_MANAGEMENT", "/actuator/prometheus")
+                            .filter(metrics -> metrics.contains("anvil_console_requests_total"))
+                            .isPresent());
+            assertThat(new ProcessBuilder("kill", "-STOP", String.valueOf(hanging.pid()))
+                            .start()
+                            .waitFor())
+                    .isZero();
+            await("the hanging console is killed", () -> !hanging.isAlive());
+            await(
+                    "the console is restarted again",
+                    () -> get(up, "ANVIL_CONSOLE", "/sign-in").isPresent());
             restarted = console(up);
-            assertThat(restarted.pid()).isNotEqualTo(console.pid());
             assertThat(Files.readString(up.folder().log()))
                     .contains("The process of the console ended (exit code 137)", "Started ConsoleApplication");
             up.kill();

@@ -29,7 +29,30 @@ class SupervisorFileTest {
         assertThat(supervisor.waitFor()).isEqualTo(143);
         assertThat(data.resolve("starts")).hasContent("start after ''\nstart after '137'\n");
         assertThat(data.resolve("anvil.supervisor")).doesNotExist();
-        assertThat(output()).contains("ended with exit code 137; restarting in 1 s");
+        assertThat(output()).contains("ended with exit code 137; restarting");
+    }
+
+    @Test
+    void instanceThatWasReadyIsRestartedAtOnceHoweverOftenItCrashes() throws Exception {
+        Process supervisor = supervise("""
+                echo start >> starts
+                touch anvil.pid
+                if [ "$(wc -l < starts)" -lt 20 ]; then exit 3; fi""");
+        assertThat(supervisor.waitFor()).isZero();
+        assertThat(Files.readAllLines(data.resolve("starts"))).hasSize(20);
+        assertThat(output()).doesNotContain("restarting in");
+    }
+
+    @Test
+    void failedRestartIsRepeatedAfterAPause() throws Exception {
+        Process supervisor = supervise("""
+                echo start >> starts
+                case $(wc -l < starts) in
+                1) touch anvil.pid; exit 3;;
+                2) exit 1;;
+                esac""");
+        assertThat(supervisor.waitFor()).isZero();
+        assertThat(output()).contains("ended with exit code 1; restarting in 1 s");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.anvil.standalone.process;
 
 import dev.anvil.console.session.Credentials;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.standalone.meter.ConsoleMetrics;
 import dev.anvil.standalone.output.ForwardedLog;
 import dev.anvil.standalone.service.ConsoleService;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,7 +34,7 @@ import org.springframework.aot.AotDetector;
 
 /**
  * The web console in a process of its own, so that a page can exhaust only the memory of the console. It is restarted
- * if it ends, and ends with this process.
+ * if it ends or hangs, and ends with this process.
  */
 public final class ConsoleProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleProcess.class);
@@ -74,8 +76,8 @@ public final class ConsoleProcess implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
-    /** After a run of this length, the next pause is short again. */
-    private static final Duration STABLE = Duration.ofMinutes(10);
+    /** Intervals are counted instead of seconds, because this process may have been suspended. */
+    private static final int MAX_SILENT_INTERVALS = 4;
 
     private final List<String> command;
     private final Map<String, String> environment;
@@ -83,6 +85,13 @@ public final class ConsoleProcess implements AutoCloseable {
     private final ConsoleMetrics metrics;
     private final CompletableFuture<Optional<String>> firstStart = new CompletableFuture<>();
     private final Thread thread;
+    private final BackgroundTask hangCheck =
+            BackgroundTask.every(ConsoleProcessCommand.METRICS_INTERVAL, "console-liveness", this::killIfSilent);
+    private final AtomicInteger silentIntervals = new AtomicInteger();
+
+    /** Whether the present process has reported that it answers. */
+    private volatile boolean ready;
+
     private @Nullable Process process;
     private boolean stopping;
 
@@ -124,6 +133,7 @@ public final class ConsoleProcess implements AutoCloseable {
         ConsoleProcess console =
                 new ConsoleProcess(command, environment, new ConsoleInput(variables, firstSignIn), metrics);
         console.thread.start();
+        console.hangCheck.start();
         return console;
     }
 
@@ -159,13 +169,14 @@ public final class ConsoleProcess implements AutoCloseable {
         Duration pause = Duration.ofSeconds(1);
         try {
             while (true) {
-                long began = System.nanoTime();
                 String end = runOnce();
                 firstStart.complete(Optional.empty());
                 if (isStopping()) {
                     return;
                 }
-                if (System.nanoTime() - began > STABLE.toNanos()) {
+                // Only failed starts make the pause longer, so that browsers cannot keep the console stopped.
+                if (ready) {
+                    ready = false;
                     pause = Duration.ofSeconds(1);
                 }
                 LOG.error(
@@ -224,7 +235,9 @@ public final class ConsoleProcess implements AutoCloseable {
     }
 
     private void handle(String line) {
+        silentIntervals.set(0);
         if (line.startsWith(ConsoleProcessCommand.READY)) {
+            ready = true;
             firstStart.complete(Optional.of(line.substring(ConsoleProcessCommand.READY.length())));
         } else if (line.startsWith(ConsoleMetrics.PREFIX)) {
             metrics.update(line);
@@ -246,6 +259,14 @@ public final class ConsoleProcess implements AutoCloseable {
             }
         }
         return new String(buffer, 0, length, StandardCharsets.UTF_8);
+    }
+
+    private synchronized void killIfSilent() {
+        if (ready && !stopping && process != null && silentIntervals.incrementAndGet() == MAX_SILENT_INTERVALS + 1) {
+            LOG.error("The process of the console does not react any more and is killed");
+            // Process.destroyForcibly() would also close the output, which another thread reads.
+            process.toHandle().destroyForcibly();
+        }
     }
 
     private synchronized boolean isStopping() {
@@ -270,6 +291,7 @@ public final class ConsoleProcess implements AutoCloseable {
             }
             running.destroyForcibly();
         }
+        hangCheck.close();
         thread.interrupt();
     }
 }

@@ -26,7 +26,8 @@ public final class ConsoleProcessCommand implements Callable<Integer> {
     /** The byte on the standard input that asks for an orderly end. */
     static final int STOP = 1;
 
-    private static final Duration METRICS_INTERVAL = Duration.ofSeconds(10);
+    /** The lines with metrics also show that the process does not hang. */
+    static final Duration METRICS_INTERVAL = Duration.ofSeconds(2);
 
     private final CountDownLatch stop = new CountDownLatch(1);
 
