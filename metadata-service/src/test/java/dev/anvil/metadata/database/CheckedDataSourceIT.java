@@ -3,6 +3,7 @@ package dev.anvil.metadata.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.metadata.rpc.Eventually;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -13,7 +14,7 @@ class CheckedDataSourceIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @Test
-    void connectionsAreReadOnlyUntilTheCheckPermitsWrites() throws InterruptedException {
+    void connectionsAreReadOnlyUntilTheCheckPermitsWrites() {
         AtomicBoolean permitted = new AtomicBoolean();
         String url = TestPostgres.empty().url();
         DatabaseSettings settings = new DatabaseSettings(url, "", "", 4, TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT);
@@ -27,11 +28,7 @@ class CheckedDataSourceIT {
             assertThatThrownBy(() -> changeEpoch(jdbc)).rootCause().hasMessageContaining("read-only transaction");
 
             permitted.set(true);
-            long end = System.nanoTime() + TIMEOUT.toNanos();
-            while (isReadOnly(jdbc)) {
-                assertThat(System.nanoTime()).isLessThan(end);
-                Thread.sleep(20);
-            }
+            Eventually.holds("connections permit writes", () -> !isReadOnly(jdbc));
             assertThat(changeEpoch(jdbc)).isEqualTo(1);
         }
     }

@@ -34,6 +34,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -437,12 +438,7 @@ class DriveTest {
             });
             // The maintenance lists the files only if the superblock has changed.
             disk.flipBit("superblock-00000002", 0);
-            Instant deadline = Instant.now().plusSeconds(20);
-            while (running.status().failure().isEmpty() && Instant.now().isBefore(deadline)) {
-                Thread.sleep(5);
-            }
-            assertThat(running.status().failure())
-                    .hasValueSatisfying(reason -> assertThat(reason).contains("maintenance", "injected"));
+            assertThat(awaitFailure(running)).contains("maintenance", "injected");
         }
     }
 
@@ -463,13 +459,17 @@ class DriveTest {
                 ScrubSettings.DEFAULTS,
                 clock,
                 random)) {
-            Instant deadline = Instant.now().plusSeconds(20);
-            while (running.status().failure().isEmpty() && Instant.now().isBefore(deadline)) {
-                Thread.sleep(5);
-            }
-            assertThat(running.status().failure())
-                    .hasValueSatisfying(reason -> assertThat(reason).contains(name, "injected"));
+            assertThat(awaitFailure(running)).contains(name, "injected");
         }
+    }
+
+    /** Returns the reason, which a thread of the drive reports. */
+    private static String awaitFailure(Drive running) {
+        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+        while (running.status().failure().isEmpty() && System.nanoTime() < end) {
+            LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+        }
+        return running.status().failure().orElseThrow(() -> new AssertionError("the drive has not failed"));
     }
 
     @Test

@@ -52,7 +52,6 @@ class ConventionsTest {
             Map.entry("TokenSignatureVerifier", "50 documents of at most 64 KiB"),
             Map.entry("Replicator", "targets that administrators define"),
             Map.entry("TargetClients", "targets that administrators define"),
-            Map.entry("SelectObjectContentOperation", "queries use the part of the heap that the accounts leave free"),
             Map.entry("DigestThread", "included in the memory of a request"),
             Map.entry("BlockPool", "included in the memory of requests"),
             Map.entry("BlockPipe", "included in the memory of a request"),

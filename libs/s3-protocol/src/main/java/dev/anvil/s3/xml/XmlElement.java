@@ -82,8 +82,10 @@ public final class XmlElement {
                     "The element '" + name + "' contains text between its elements. Nothing was changed.");
         }
         if (!unreadAttributes.isEmpty()) {
-            throw new S3ErrorException(S3ErrorCode.MALFORMED_XML, "The attribute '"
-                    + unreadAttributes.iterator().next() + "' of '" + name + "' is unknown. Nothing was changed.");
+            throw new S3ErrorException(
+                    S3ErrorCode.MALFORMED_XML,
+                    "The attribute '" + unreadAttributes.iterator().next() + "' of '" + name
+                            + "' is unknown. Nothing was changed.");
         }
         for (XmlElement child : children) {
             if (!child.read) {
