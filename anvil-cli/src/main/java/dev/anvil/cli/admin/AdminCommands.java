@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "admin",
         description =
-                "Manage regions, tenants, apps, policies, buckets, replications, background tasks, nodes, administrators and keys.",
+                "Manage regions, tenants, apps, policies, buckets, replications, background tasks, nodes, administrators, settings and keys.",
         mixinStandardHelpOptions = true,
         modelTransformer = SubcommandOrder.class,
         footer = {
@@ -29,6 +29,7 @@ import picocli.CommandLine.Command;
             ReplicationCommands.class,
             AdministratorCommands.class,
             IdentityProviderCommands.class,
+            SettingCommands.class,
             SecretEncryptionKeyCommands.class,
             SweepCommands.class,
             ShowUsage.class,

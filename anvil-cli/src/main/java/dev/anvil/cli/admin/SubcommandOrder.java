@@ -12,6 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 final class SubcommandOrder implements IModelTransformer {
     private static final List<String> ORDER = List.of(
             "create",
+            "set",
             "grant",
             "revoke",
             "list",

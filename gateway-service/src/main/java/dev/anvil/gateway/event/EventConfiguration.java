@@ -1,5 +1,7 @@
 package dev.anvil.gateway.event;
 
+import dev.anvil.gateway.setting.SettingType;
+import dev.anvil.gateway.setting.StoredSettings;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.tls.TrustedAuthorities;
@@ -16,18 +18,23 @@ class EventConfiguration {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     @Bean
-    WebhookNames webhookNames(EventSettings settings) {
-        return new WebhookNames(
-                settings.webhooks().stream().map(EventSettings.Webhook::name).toList());
+    SettingType<?> webhookSettingType() {
+        return Webhooks.TYPE;
     }
 
     @Bean
-    BackgroundTask events(EventQueue queue, EventSettings settings, RegionName region, MeterRegistry meters) {
+    Webhooks webhooks(EventSettings settings, StoredSettings stored) {
+        return new Webhooks(settings.webhooks(), stored);
+    }
+
+    @Bean
+    BackgroundTask events(
+            EventQueue queue, EventSettings settings, Webhooks webhooks, RegionName region, MeterRegistry meters) {
         HttpClient http = HttpClient.newBuilder()
                 .connectTimeout(CONNECT_TIMEOUT)
                 .sslContext(new TrustedAuthorities("ANVIL_EVENTS_CA", settings.ca()).context())
                 .build();
-        EventSender sender = new EventSender(queue, new EventRecordWriter(region), settings.webhooks(), http, meters);
-        return new BackgroundTask("events", sender.work());
+        EventSender sender = new EventSender(queue, new EventRecordWriter(region), webhooks, http, meters);
+        return new BackgroundTask("events", sender);
     }
 }

@@ -2,6 +2,7 @@ package dev.anvil.gateway.event;
 
 import dev.anvil.catalogue.queue.ObjectEvent;
 import dev.anvil.gateway.event.EventSettings.Webhook;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.background.LeasedWork;
 import dev.anvil.s3.error.S3ErrorException;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -20,8 +21,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,12 +28,13 @@ import org.slf4j.LoggerFactory;
  * Leases events and sends each to the webhooks of the rules that match. An event is repeated until all of them have
  * accepted it, so webhooks can receive it more than once.
  */
-final class EventSender {
+final class EventSender implements BackgroundTask.Work {
     private static final Logger LOG = LoggerFactory.getLogger(EventSender.class);
     private static final int CONCURRENCY = 16;
     private static final Duration LEASE = Duration.ofSeconds(60);
     private static final Duration WAIT = Duration.ofSeconds(20);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration PAUSE_WITHOUT_WEBHOOKS = Duration.ofSeconds(5);
 
     /** The longest pause between two attempts is about an hour. */
     private static final int MAX_EXPONENT = 12;
@@ -47,7 +47,8 @@ final class EventSender {
 
     private final EventQueue queue;
     private final EventRecordWriter records;
-    private final Map<String, Webhook> webhooks;
+    private final Webhooks webhooks;
+    private final LeasedWork<ObjectEvent> work;
     private final HttpClient http;
     private final MeterRegistry meters;
     /** Webhooks that do not respond must not occupy all slots. */
@@ -55,23 +56,23 @@ final class EventSender {
     /** The webhooks whose last request failed. */
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
-    EventSender(
-            EventQueue queue,
-            EventRecordWriter records,
-            List<Webhook> webhooks,
-            HttpClient http,
-            MeterRegistry meters) {
+    EventSender(EventQueue queue, EventRecordWriter records, Webhooks webhooks, HttpClient http, MeterRegistry meters) {
         this.queue = queue;
         this.records = records;
-        this.webhooks = webhooks.stream().collect(Collectors.toUnmodifiableMap(Webhook::name, Function.identity()));
+        this.webhooks = webhooks;
         this.http = http;
         this.meters = meters;
+        this.work = new LeasedWork<>("events", CONCURRENCY, limit -> queue.lease(limit, LEASE, WAIT), this::send);
     }
 
-    /** The work of the background task. */
-    LeasedWork<ObjectEvent> work() {
-        return new LeasedWork<>(
-                "events", webhooks.isEmpty() ? 0 : CONCURRENCY, limit -> queue.lease(limit, LEASE, WAIT), this::send);
+    @Override
+    public Duration run() throws InterruptedException {
+        return webhooks.isEmpty() ? PAUSE_WITHOUT_WEBHOOKS : work.run();
+    }
+
+    @Override
+    public String progress() {
+        return work.progress();
     }
 
     private void send(ObjectEvent event) {
@@ -96,7 +97,7 @@ final class EventSender {
     /** Returns whether the webhook has accepted the event. */
     private boolean send(ObjectEvent event, NotificationRule rule) {
         String name = rule.webhook();
-        Webhook webhook = webhooks.get(name);
+        Webhook webhook = webhooks.find(name).orElse(null);
         if (webhook == null) {
             // It may have been added to the settings of other gateways already. Otherwise it was removed.
             report(name, "it is missing in the settings of this gateway");

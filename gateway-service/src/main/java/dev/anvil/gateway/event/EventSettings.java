@@ -2,6 +2,7 @@ package dev.anvil.gateway.event;
 
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,11 +36,24 @@ record EventSettings(
                         "'" + name + "'",
                         "give a name of letters, digits, '-' and '_'");
             }
-            if (!url.startsWith("https://") && !url.startsWith("http://")) {
+            if (!isHttpUrl(url)) {
                 throw new InvalidSettingException(
                         "ANVIL_EVENTS_WEBHOOKS_n_URL",
                         "'" + url + "'",
                         "give a URL such as https://example.com/events");
+            }
+            // The HTTP client would refuse every request, with the token in its message.
+            if (!token.chars().allMatch(character -> character >= ' ' && character <= '~')) {
+                throw new InvalidSettingException(
+                        "ANVIL_EVENTS_WEBHOOKS_n_TOKEN", "not valid in a header", "give printable ASCII characters");
+            }
+        }
+
+        private static boolean isHttpUrl(String url) {
+            try {
+                return (url.startsWith("https://") || url.startsWith("http://")) && new URI(url).getHost() != null;
+            } catch (URISyntaxException _) {
+                return false;
             }
         }
 

@@ -19,6 +19,8 @@ import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc.RegionCatalogueBlockingStub;
 import dev.anvil.metadata.v1.ReplicationCatalogueGrpc;
 import dev.anvil.metadata.v1.ReplicationCatalogueGrpc.ReplicationCatalogueBlockingStub;
+import dev.anvil.metadata.v1.SettingCatalogueGrpc;
+import dev.anvil.metadata.v1.SettingCatalogueGrpc.SettingCatalogueBlockingStub;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.metadata.v1.TaskQueueGrpc.TaskQueueBlockingStub;
 import dev.anvil.metadata.v1.Tenant;
@@ -88,6 +90,10 @@ final class AdminBackendClients implements AutoCloseable {
     ReplicationCatalogueBlockingStub replications() {
         return withAuditActor(ReplicationCatalogueGrpc.newBlockingStub(metadata))
                 .withDeadlineAfter(REPLICATION_DEADLINE.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    SettingCatalogueBlockingStub settings() {
+        return withAuditActor(SettingCatalogueGrpc.newBlockingStub(metadata));
     }
 
     UsageCatalogueBlockingStub usage() {

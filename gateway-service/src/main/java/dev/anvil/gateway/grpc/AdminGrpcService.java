@@ -46,6 +46,7 @@ final class AdminGrpcService implements BindableService {
     private final PolicyExplainer policyExplainer;
     private final IdentityProviderAdministration identityProviders;
     private final IdentityImporter identityImporter;
+    private final SettingAdministration settings;
     private final BiFunction<dev.anvil.catalogue.bucket.Bucket, ReplicationTarget, ReplicationTarget> targetPreparer;
     private final DamagedBlobFinder damagedBlobFinder;
     private final OrphanedShardFinder orphanedShardFinder;
@@ -58,12 +59,14 @@ final class AdminGrpcService implements BindableService {
             PolicyExplainer policyExplainer,
             IdentityProviderAdministration identityProviders,
             IdentityImporter identityImporter,
+            SettingAdministration settings,
             BiFunction<dev.anvil.catalogue.bucket.Bucket, ReplicationTarget, ReplicationTarget> targetPreparer) {
         this.damagedBlobFinder = new DamagedBlobFinder(storageNodes);
         this.orphanedShardFinder = new OrphanedShardFinder(storageNodes);
         this.policyExplainer = policyExplainer;
         this.identityProviders = identityProviders;
         this.identityImporter = identityImporter;
+        this.settings = settings;
         this.targetPreparer = targetPreparer;
         this.nodes = new NodeStateChanger(backends);
         this.backends = backends;
@@ -138,6 +141,10 @@ final class AdminGrpcService implements BindableService {
         methods.change(AdminServiceGrpc.getCreateIdentityProviderMethod(), r -> identityProviders.create(r, backends));
         methods.change(AdminServiceGrpc.getDeleteIdentityProviderMethod(), r -> identityProviders.delete(r, backends));
         methods.change(AdminServiceGrpc.getImportIdentityMethod(), this::importIdentity);
+
+        methods.view(AdminServiceGrpc.getListSettingsMethod(), r -> settings.list(r, backends));
+        methods.change(AdminServiceGrpc.getPutSettingMethod(), r -> settings.put(r, backends));
+        methods.change(AdminServiceGrpc.getDeleteSettingMethod(), r -> settings.delete(r, backends));
 
         methods.view(
                 AdminServiceGrpc.getListBucketsMethod(), r -> backends.buckets().listAllBuckets(r));

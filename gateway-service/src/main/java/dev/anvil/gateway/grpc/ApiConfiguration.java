@@ -19,6 +19,8 @@ import dev.anvil.gateway.replication.TargetBucketPreparer;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.object.ObjectCopying;
 import dev.anvil.gateway.s3.object.ObjectLookup;
+import dev.anvil.gateway.setting.SettingType;
+import dev.anvil.gateway.setting.StoredSettings;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.membership.MembershipLink;
@@ -26,6 +28,7 @@ import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyServerBuilder;
 import java.time.InstantSource;
+import java.util.List;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -110,6 +113,8 @@ class ApiConfiguration {
             PolicySimulator simulator,
             IdentityCatalogue identities,
             ProviderDiagnostics diagnostics,
+            List<SettingType<?>> settingTypes,
+            StoredSettings storedSettings,
             TargetBucketPreparer targetBuckets) {
         TenantIamClient actions = new TenantIamClient(identities);
         return new AdminGrpcService(
@@ -119,6 +124,7 @@ class ApiConfiguration {
                 new PolicyExplainer(credentials, keys, simulator),
                 new IdentityProviderAdministration(actions, diagnostics),
                 new IdentityImporter(actions, identities),
+                new SettingAdministration(settingTypes, storedSettings),
                 targetBuckets::prepare);
     }
 }

@@ -2,11 +2,11 @@ package dev.anvil.gateway.identityprovider;
 
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.anvil.gateway.catalogue.RoleSource;
+import dev.anvil.gateway.setting.SettingType;
+import dev.anvil.gateway.setting.StoredSettings;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -23,12 +23,10 @@ class IdentityProviderConfiguration {
     }
 
     @Bean
-    IdentityProviderHttpClient providerDocuments(IdentitySettings settings, TrustedAuthorities authorities) {
-        Set<String> issuers = settings.providers().stream()
-                .map(SignInProviderSettings::issuer)
-                .collect(Collectors.toSet());
+    IdentityProviderHttpClient providerDocuments(
+            IdentitySettings settings, TrustedAuthorities authorities, SignInMethods methods) {
         return new IdentityProviderHttpClient(
-                authorities, settings.plaintextHosts(), issuers, SystemDefaultDnsResolver.INSTANCE);
+                authorities, settings.plaintextHosts(), methods::hasIssuer, SystemDefaultDnsResolver.INSTANCE);
     }
 
     @Bean
@@ -45,31 +43,40 @@ class IdentityProviderConfiguration {
     }
 
     @Bean
-    SignInRoleResolver signInRoleResolver(IdentitySettings settings) {
-        return new SignInRoleResolver(settings.providers());
+    SignInRoleResolver signInRoleResolver(SignInMethods methods) {
+        return new SignInRoleResolver(methods::providers);
     }
 
     @Bean
-    SignInOptionsApi signInOptionsApi(IdentitySettings settings) {
-        return new SignInOptionsApi(settings.providers(), settings.ldap().isEnabled());
+    SignInOptionsApi signInOptionsApi(SignInMethods methods) {
+        return new SignInOptionsApi(methods);
     }
 
     @Bean
     ProviderDiagnostics providerDiagnostics(
             IdentitySettings settings,
-            LdapDirectory directory,
+            SignInMethods methods,
             IdentityProviderHttpClient documents,
             AccountOidcProviderSource accountProviders,
             RoleSource roles) {
-        return new ProviderCheck(settings, directory, documents, accountProviders, roles);
+        return new ProviderCheck(settings, methods, documents, accountProviders, roles);
     }
 
     @Bean
-    LdapDirectory ldapDirectory(IdentitySettings settings, TrustedAuthorities authorities) {
-        return new LdapDirectory(
-                settings.ldap(),
-                authorities,
-                settings.plaintextHosts(),
-                new PasswordAttemptLimit(Ticker.systemTicker()));
+    SignInMethods signInMethods(IdentitySettings settings, StoredSettings stored, TrustedAuthorities authorities) {
+        // A change of the settings does not allow further attempts.
+        PasswordAttemptLimit attempts = new PasswordAttemptLimit(Ticker.systemTicker());
+        return new SignInMethods(
+                settings, stored, ldap -> new LdapDirectory(ldap, authorities, settings.plaintextHosts(), attempts));
+    }
+
+    @Bean
+    SettingType<?> openIdSettingType() {
+        return SignInMethods.OPENID;
+    }
+
+    @Bean
+    SettingType<?> ldapSettingType(SignInMethods methods) {
+        return methods.ldapType();
     }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -37,7 +38,7 @@ final class IdentityProviderHttpClient implements AutoCloseable {
 
     private final TrustedAuthorities authorities;
     private final Set<String> plaintextHosts;
-    private final Set<String> operatorIssuers;
+    private final Predicate<String> operatorIssuers;
     private final DnsResolver names;
     private @Nullable CloseableHttpClient operatorClient;
     private @Nullable CloseableHttpClient tenantClient;
@@ -49,11 +50,11 @@ final class IdentityProviderHttpClient implements AutoCloseable {
     IdentityProviderHttpClient(
             TrustedAuthorities authorities,
             Set<String> plaintextHosts,
-            Set<String> operatorIssuers,
+            Predicate<String> operatorIssuers,
             DnsResolver names) {
         this.authorities = authorities;
         this.plaintextHosts = Set.copyOf(plaintextHosts);
-        this.operatorIssuers = Set.copyOf(operatorIssuers);
+        this.operatorIssuers = operatorIssuers;
         this.names = names;
     }
 
@@ -61,7 +62,7 @@ final class IdentityProviderHttpClient implements AutoCloseable {
     String get(String issuer, URI url) throws IOException {
         String host = String.valueOf(url.getHost());
         boolean isPlaintextHost = plaintextHosts.contains(host);
-        boolean isOfOperator = operatorIssuers.contains(issuer);
+        boolean isOfOperator = operatorIssuers.test(issuer);
         boolean mayUsePlaintext = isPlaintextHost || (isOfOperator && IssuerUrlValidator.isLoopback(host));
         if (!"https".equals(url.getScheme()) && !("http".equals(url.getScheme()) && mayUsePlaintext)) {
             throw new IOException(url + " is not an https URL; ANVIL_IDENTITY_PLAINTEXT_HOSTS lists hosts without TLS");

@@ -60,7 +60,8 @@ public final class LdapDirectory {
     /** Returns the person with this name and password. */
     public LdapIdentity signIn(String name, String password) throws LdapSignInException {
         if (!settings.isEnabled()) {
-            throw new LdapSignInException(Reason.UNAVAILABLE, "LDAP is not configured: set ANVIL_IDENTITY_LDAP_URL");
+            throw new LdapSignInException(
+                    Reason.UNAVAILABLE, "LDAP is not configured: see `anvil admin settings set --help`");
         }
         // Directories accept an empty password as an anonymous login (RFC 4513, 5.1.2).
         if (name.isBlank() || name.length() > MAX_NAME_CHARACTERS || password.isEmpty()) {
@@ -98,6 +99,10 @@ public final class LdapDirectory {
         } catch (LDAPException e) {
             return Optional.of(e.getResultCode() + ": " + e.getMessage());
         }
+    }
+
+    LdapSettings settings() {
+        return settings;
     }
 
     GroupMapping<String> roles() {

@@ -16,19 +16,19 @@ import java.util.stream.Stream;
 /** Contacts the identity providers and compares their configuration with the accounts. */
 final class ProviderCheck implements ProviderDiagnostics {
     private final IdentitySettings settings;
-    private final LdapDirectory directory;
+    private final SignInMethods methods;
     private final IdentityProviderHttpClient documents;
     private final AccountOidcProviderSource accountProviders;
     private final RoleSource roles;
 
     ProviderCheck(
             IdentitySettings settings,
-            LdapDirectory directory,
+            SignInMethods methods,
             IdentityProviderHttpClient documents,
             AccountOidcProviderSource accountProviders,
             RoleSource roles) {
         this.settings = settings;
-        this.directory = directory;
+        this.methods = methods;
         this.documents = documents;
         this.accountProviders = accountProviders;
         this.roles = roles;
@@ -36,14 +36,15 @@ final class ProviderCheck implements ProviderDiagnostics {
 
     @Override
     public List<ProviderReport> checkSignInProviders() {
-        Map<String, List<String>> problems =
-                checkKeys(settings.providers().stream().map(SignInProviderSettings::issuer));
+        List<SignInProviderSettings> providers = methods.providers();
+        Map<String, List<String>> problems = checkKeys(providers.stream().map(SignInProviderSettings::issuer));
         List<ProviderReport> reports = new ArrayList<>();
-        for (SignInProviderSettings provider : settings.providers()) {
+        for (SignInProviderSettings provider : providers) {
             reports.add(reportOf(provider, problems.getOrDefault(provider.issuer(), List.of())));
         }
-        if (settings.ldap().isEnabled()) {
-            reports.add(directoryReport());
+        LdapDirectory directory = methods.directory();
+        if (directory.settings().isEnabled()) {
+            reports.add(directoryReport(directory));
         }
         return reports;
     }
@@ -123,7 +124,7 @@ final class ProviderCheck implements ProviderDiagnostics {
                 : List.of("the provider of account " + account + " does not have the client id " + provider.client());
     }
 
-    private ProviderReport directoryReport() {
+    private ProviderReport directoryReport(LdapDirectory directory) {
         GroupMapping<String> mapping = directory.roles();
         List<String> problems = new ArrayList<>();
         directory.problem().ifPresent(problems::add);
@@ -133,7 +134,7 @@ final class ProviderCheck implements ProviderDiagnostics {
             }
         }
         return new ProviderReport(
-                "LDAP", settings.ldap().url(), List.of(), entries(mapping, directory.adminRoles()), problems);
+                "LDAP", directory.settings().url(), List.of(), entries(mapping, directory.adminRoles()), problems);
     }
 
     private static List<String> entries(GroupMapping<?> roles, GroupMapping<?> adminRoles) {

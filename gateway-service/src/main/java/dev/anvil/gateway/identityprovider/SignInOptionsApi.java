@@ -11,12 +11,10 @@ import java.util.function.Consumer;
 final class SignInOptionsApi implements AwsQueryApi {
     private static final String LIST = "ListSignInProviders";
 
-    private final List<SignInProviderSettings> providers;
-    private final boolean ldap;
+    private final SignInMethods methods;
 
-    SignInOptionsApi(List<SignInProviderSettings> providers, boolean ldap) {
-        this.providers = List.copyOf(providers);
-        this.ldap = ldap;
+    SignInOptionsApi(SignInMethods methods) {
+        this.methods = methods;
     }
 
     @Override
@@ -41,6 +39,8 @@ final class SignInOptionsApi implements AwsQueryApi {
 
     @Override
     public Consumer<XmlWriter> execute(AwsQueryRequest request) {
+        List<SignInProviderSettings> providers = methods.providers();
+        boolean ldap = methods.directory().settings().isEnabled();
         return xml -> {
             xml.element("Ldap", String.valueOf(ldap)).open("Providers");
             for (SignInProviderSettings provider : providers) {

@@ -18,10 +18,13 @@ record SignInProviderSettings(
         @DefaultValue("") String name,
         @DefaultValue("") String issuer,
         @DefaultValue("") String client,
-        @DefaultValue("openid profile email") String scopes,
-        @DefaultValue("groups") String claim,
+        @DefaultValue(SignInProviderSettings.DEFAULT_SCOPES) String scopes,
+        @DefaultValue(SignInProviderSettings.DEFAULT_CLAIM) String claim,
         @DefaultValue("") String roles,
         @DefaultValue("") String admins) {
+    static final String DEFAULT_SCOPES = "openid profile email";
+    static final String DEFAULT_CLAIM = "groups";
+
     SignInProviderSettings {
         if (!IssuerUrlValidator.isValid(issuer)) {
             throw new InvalidSettingException(
@@ -33,14 +36,25 @@ record SignInProviderSettings(
                     "not set for " + issuer,
                     "give the id of the client that is registered at the issuer");
         }
+        // Invalid mappings are refused now instead of at a sign-in.
+        var _ = parseRoles(roles);
+        var _ = parseAdmins(admins);
         name = name.isBlank() ? WebIdentity.withoutScheme(issuer) : name;
     }
 
     GroupMapping<String> rolesByGroup() {
-        return GroupMapping.toRoles("ANVIL_IDENTITY_PROVIDERS_n_ROLES", roles, UnaryOperator.identity());
+        return parseRoles(roles);
     }
 
     GroupMapping<AdminRole> adminRolesByGroup() {
+        return parseAdmins(admins);
+    }
+
+    private static GroupMapping<String> parseRoles(String roles) {
+        return GroupMapping.toRoles("ANVIL_IDENTITY_PROVIDERS_n_ROLES", roles, UnaryOperator.identity());
+    }
+
+    private static GroupMapping<AdminRole> parseAdmins(String admins) {
         return GroupMapping.toAdminRoles("ANVIL_IDENTITY_PROVIDERS_n_ADMINS", admins, UnaryOperator.identity());
     }
 }

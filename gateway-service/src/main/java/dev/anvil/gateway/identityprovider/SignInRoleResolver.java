@@ -4,28 +4,22 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import dev.anvil.model.AdminRole;
 import java.text.ParseException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Chooses the roles of people by the groups in their tokens. */
 public final class SignInRoleResolver {
-    private record RoleMapping(
-            String client, String claim, GroupMapping<String> roles, GroupMapping<AdminRole> adminRoles) {}
+    private final Supplier<List<SignInProviderSettings>> providers;
 
-    private final Map<String, RoleMapping> byIssuer = new HashMap<>();
+    SignInRoleResolver(Supplier<List<SignInProviderSettings>> providers) {
+        this.providers = providers;
+    }
 
-    SignInRoleResolver(List<SignInProviderSettings> providers) {
-        for (SignInProviderSettings provider : providers) {
-            byIssuer.put(
-                    provider.issuer(),
-                    new RoleMapping(
-                            provider.client(),
-                            provider.claim(),
-                            provider.rolesByGroup(),
-                            provider.adminRolesByGroup()));
-        }
+    private Optional<SignInProviderSettings> providerOf(String issuer) {
+        return providers.get().stream()
+                .filter(provider -> provider.issuer().equals(issuer))
+                .findFirst();
     }
 
     /**
@@ -33,17 +27,15 @@ public final class SignInRoleResolver {
      * here: {@link WebIdentityVerifier} and the trust policy of the role decide afterwards.
      */
     public Optional<String> roleFor(String token) {
-        if (byIssuer.isEmpty() || token.length() > WebIdentityVerifier.MAX_CHARACTERS) {
+        if (providers.get().isEmpty() || token.length() > WebIdentityVerifier.MAX_CHARACTERS) {
             return Optional.empty();
         }
         try {
             JWTClaimsSet claims = SignedJWT.parse(token).getJWTClaimsSet();
-            RoleMapping mapping = byIssuer.get(String.valueOf(claims.getIssuer()));
-            return mapping == null
-                    ? Optional.empty()
-                    : mapping.roles()
+            return providerOf(String.valueOf(claims.getIssuer()))
+                    .flatMap(provider -> provider.rolesByGroup()
                             .roleFor(TokenClaimsConverter.texts(claims.getClaims())
-                                    .getOrDefault(mapping.claim(), List.of()));
+                                    .getOrDefault(provider.claim(), List.of())));
         } catch (ParseException | IllegalArgumentException _) {
             return Optional.empty();
         }
@@ -54,11 +46,10 @@ public final class SignInRoleResolver {
      * because other clients of the issuer may choose the claims of theirs.
      */
     public AdminRole adminRoleOf(WebIdentity identity) {
-        RoleMapping mapping = byIssuer.get(identity.issuer());
-        return mapping == null || !identity.audience().equals(mapping.client())
-                ? AdminRole.NONE
-                : mapping.adminRoles()
-                        .roleFor(identity.claims().getOrDefault(mapping.claim(), List.of()))
-                        .orElse(AdminRole.NONE);
+        return providerOf(identity.issuer())
+                .filter(provider -> identity.audience().equals(provider.client()))
+                .flatMap(provider -> provider.adminRolesByGroup()
+                        .roleFor(identity.claims().getOrDefault(provider.claim(), List.of())))
+                .orElse(AdminRole.NONE);
     }
 }

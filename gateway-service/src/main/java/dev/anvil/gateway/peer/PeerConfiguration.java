@@ -37,6 +37,7 @@ import org.springframework.context.annotation.Import;
     GrpcBlobPins.class,
     GrpcReplicationQueue.class,
     GrpcEventQueue.class,
+    GrpcSettingSource.class,
     GrpcShardDamageReporter.class,
     GrpcCatalogueAvailability.class,
     CatalogueStampCache.class,

@@ -4,9 +4,9 @@ import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.StsSession;
 import dev.anvil.gateway.identityprovider.InvalidWebIdentityException;
-import dev.anvil.gateway.identityprovider.LdapDirectory;
 import dev.anvil.gateway.identityprovider.LdapIdentity;
 import dev.anvil.gateway.identityprovider.LdapSignInException;
+import dev.anvil.gateway.identityprovider.SignInMethods;
 import dev.anvil.gateway.identityprovider.SignInRoleResolver;
 import dev.anvil.gateway.identityprovider.WebIdentity;
 import dev.anvil.gateway.identityprovider.WebIdentityVerifier;
@@ -46,19 +46,19 @@ final class StsApi implements AwsQueryApi {
     private final CredentialIssuer credentials;
     private final WebIdentityVerifier webIdentities;
     private final SignInRoleResolver signInRoles;
-    private final LdapDirectory directory;
+    private final SignInMethods signInMethods;
 
     StsApi(
             RoleSessionIssuer roles,
             CredentialIssuer credentials,
             WebIdentityVerifier webIdentities,
             SignInRoleResolver signInRoles,
-            LdapDirectory directory) {
+            SignInMethods signInMethods) {
         this.roles = roles;
         this.credentials = credentials;
         this.webIdentities = webIdentities;
         this.signInRoles = signInRoles;
-        this.directory = directory;
+        this.signInMethods = signInMethods;
     }
 
     @Override
@@ -168,7 +168,7 @@ final class StsApi implements AwsQueryApi {
         String name = request.required("LDAPUsername");
         LdapIdentity identity;
         try {
-            identity = directory.signIn(name, request.required("LDAPPassword"));
+            identity = signInMethods.directory().signIn(name, request.required("LDAPPassword"));
         } catch (LdapSignInException e) {
             String message = String.valueOf(e.getMessage());
             throw switch (e.reason()) {

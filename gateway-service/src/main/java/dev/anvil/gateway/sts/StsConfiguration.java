@@ -6,7 +6,7 @@ import dev.anvil.gateway.auth.RoleDirectory;
 import dev.anvil.gateway.auth.SessionTokens;
 import dev.anvil.gateway.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.catalogue.RoleSource;
-import dev.anvil.gateway.identityprovider.LdapDirectory;
+import dev.anvil.gateway.identityprovider.SignInMethods;
 import dev.anvil.gateway.identityprovider.SignInRoleResolver;
 import dev.anvil.gateway.identityprovider.WebIdentityVerifier;
 import dev.anvil.gateway.query.AwsQueryApi;
@@ -39,7 +39,7 @@ class StsConfiguration {
             IdentityCatalogue catalogue,
             WebIdentityVerifier webIdentities,
             SignInRoleResolver signInRoles,
-            LdapDirectory directory,
+            SignInMethods signInMethods,
             InstantSource clock) {
         CredentialIssuer credentials = new CredentialIssuer(tokens, new SecureRandom(), clock);
         return new StsApi(
@@ -47,6 +47,6 @@ class StsConfiguration {
                 credentials,
                 webIdentities,
                 signInRoles,
-                directory);
+                signInMethods);
     }
 }

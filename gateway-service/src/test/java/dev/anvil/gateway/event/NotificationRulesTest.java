@@ -3,9 +3,12 @@ package dev.anvil.gateway.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.gateway.setting.StoredSetting;
+import dev.anvil.gateway.setting.StoredSettings;
 import dev.anvil.s3.error.S3ErrorException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,7 +65,8 @@ final class NotificationRulesTest {
 
     @Test
     void refusesUnknownWebhooks() {
-        WebhookNames webhooks = new WebhookNames(List.of("orders"));
+        Webhooks webhooks = new Webhooks(new StoredSettings(
+                () -> List.of(new StoredSetting("webhook/orders", Map.of("url", "https://example.com"))), () -> 0));
         assertThatThrownBy(() -> webhooks.requireAll(parse(RULE))).isInstanceOf(S3ErrorException.class);
     }
 

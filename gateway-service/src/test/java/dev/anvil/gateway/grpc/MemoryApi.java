@@ -17,6 +17,7 @@ import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.object.ObjectCopying;
 import dev.anvil.gateway.s3.object.ObjectLookup;
+import dev.anvil.gateway.setting.StoredSettings;
 import dev.anvil.metadata.v1.GetTenantRequest;
 import dev.anvil.metadata.v1.ListRegionsRequest;
 import dev.anvil.metadata.v1.ListRegionsResponse;
@@ -148,6 +149,7 @@ final class MemoryApi implements AutoCloseable {
                                 new PolicySimulator(authorizer, gateway.buckets, gateway.clock)),
                         new IdentityProviderAdministration(new TenantIamClient(identities), new NoReports()),
                         new IdentityImporter(new TenantIamClient(identities), identities),
+                        new SettingAdministration(List.of(), new StoredSettings(List::of, () -> 0)),
                         (_, target) -> target))
                 .intercept(new BearerInterceptor(
                         tokens,

@@ -16,6 +16,7 @@ import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
 import dev.anvil.model.AppPolicy;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,7 @@ final class MemoryStore implements S3OperationProvider {
     record Stored(byte[] bytes, BodyDigests digests, Map<String, String> metadata, Instant modified, String client) {}
 
     final Map<String, AccountOidcProvider> identityProviders = new ConcurrentHashMap<>();
+    final List<StoredSetting> settings = new CopyOnWriteArrayList<>();
     final MemoryRoles roles = new MemoryRoles();
     private final Map<String, Credential> credentials = new ConcurrentHashMap<>();
     private final Map<BucketName, Bucket> buckets = new ConcurrentSkipListMap<>();

@@ -13,6 +13,7 @@ import com.unboundid.util.LDAPSDKException;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.identityprovider.AccountOidcProvider;
 import dev.anvil.gateway.identityprovider.TestIssuer;
+import dev.anvil.gateway.setting.StoredSetting;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -24,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -63,14 +65,20 @@ class SingleSignOnIT {
         directory.startListening();
 
         String role = "arn:aws:iam::" + ACCOUNT + ":role/" + ROLE_OF_STAFF;
+        // The provider is set by variables and the directory as a stored setting, so that both ways are used.
         gateway = TestGateway.start(
                 "--anvil.identity.providers[0].name=Acme",
                 "--anvil.identity.providers[0].issuer=" + issuer.url(),
                 "--anvil.identity.providers[0].client=anvil",
-                "--anvil.identity.providers[0].roles=staff=" + role,
-                "--anvil.identity.ldap.url=ldap://127.0.0.1:" + directory.getListenPort(),
-                "--anvil.identity.ldap.bind.dn=uid={},dc=example",
-                "--anvil.identity.ldap.roles=cn=staff,dc=example=" + role);
+                "--anvil.identity.providers[0].roles=staff=" + role);
+        gateway.store()
+                .settings
+                .add(new StoredSetting(
+                        "ldap",
+                        Map.of(
+                                "url", "ldap://127.0.0.1:" + directory.getListenPort(),
+                                "bind-dn", "uid={},dc=example",
+                                "roles", "cn=staff,dc=example=" + role)));
         Credential owner = gateway.store().addApp("ANVILTESTACCESSKEY00", "s", "*|*");
         gateway.store().addBucket("photos", owner.tenant().id());
         String name = issuer.url().substring("http://".length());
@@ -162,6 +170,16 @@ class SingleSignOnIT {
         HttpResponse<String> answer = post("Action", "ListSignInProviders");
         assertThat(answer.body())
                 .contains("<Name>Acme</Name>", "<Issuer>" + issuer.url() + "</Issuer>", "<ClientId>anvil</ClientId>");
+    }
+
+    @Test
+    void storedProviderIsOfferedUntilItIsDeleted() throws Exception {
+        StoredSetting stored =
+                new StoredSetting("openid/Partner", Map.of("issuer", "https://partner.example", "client", "anvil"));
+        gateway.store().settings.add(stored);
+        assertThat(post("Action", "ListSignInProviders").body()).contains("<Name>Acme</Name>", "<Name>Partner</Name>");
+        gateway.store().settings.remove(stored);
+        assertThat(post("Action", "ListSignInProviders").body()).doesNotContain("Partner");
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.anvil.gateway.s3.HandlerTable;
 import dev.anvil.gateway.s3.RequestForwarder;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.logging.AccessLogs;
+import dev.anvil.gateway.setting.StoredSettings;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -30,10 +31,12 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.stub.StreamObserver;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
@@ -139,6 +142,15 @@ final class TestGateway implements AutoCloseable {
         @Bean
         IdentityCatalogue identityCatalogue() {
             return new NoIdentities();
+        }
+
+        /** Each use reads the settings again. */
+        @Bean
+        StoredSettings storedSettings(MemoryStore store) {
+            AtomicLong nanos = new AtomicLong();
+            return new StoredSettings(
+                    () -> List.copyOf(store.settings),
+                    () -> nanos.addAndGet(Duration.ofMinutes(1).toNanos()));
         }
 
         @Bean

@@ -8,6 +8,7 @@ import dev.anvil.gateway.catalogue.Role;
 import dev.anvil.gateway.catalogue.RoleSource;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.memory.MemoryGateway;
+import dev.anvil.gateway.setting.StoredSettings;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,7 +28,7 @@ class ProviderCheckTest {
 
     private final TrustedAuthorities authorities = new TrustedAuthorities("ANVIL_IDENTITY_CA", "");
     private final IdentityProviderHttpClient documents = new IdentityProviderHttpClient(
-            authorities, Set.of("127.0.0.1"), Set.of(), SystemDefaultDnsResolver.INSTANCE);
+            authorities, Set.of("127.0.0.1"), _ -> false, SystemDefaultDnsResolver.INSTANCE);
     private final Map<String, AccountOidcProvider> accounts = new HashMap<>();
     private TestIssuer issuer;
     private String arn;
@@ -52,7 +53,11 @@ class ProviderCheckTest {
         IdentitySettings settings = new IdentitySettings("", Set.of(), false, List.of(provider), none);
         return new ProviderCheck(
                 settings,
-                new LdapDirectory(none, authorities, Set.of(), new PasswordAttemptLimit(Ticker.systemTicker())),
+                new SignInMethods(
+                        settings,
+                        new StoredSettings(List::of, () -> 0),
+                        ldap -> new LdapDirectory(
+                                ldap, authorities, Set.of(), new PasswordAttemptLimit(Ticker.systemTicker()))),
                 documents,
                 name -> Optional.ofNullable(accounts.get(name)),
                 new OneRole());

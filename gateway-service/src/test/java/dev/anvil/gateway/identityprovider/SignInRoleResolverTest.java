@@ -47,7 +47,7 @@ class SignInRoleResolverTest {
                 "ANVIL_IDENTITY_PROVIDERS_1_CLIENT", "anvil",
                 "ANVIL_IDENTITY_PROVIDERS_1_CLAIM", "realm_access.roles",
                 "ANVIL_IDENTITY_PROVIDERS_1_ROLES", "a=b=" + ADMIN));
-        SignInRoleResolver roles = new SignInRoleResolver(settings.providers());
+        SignInRoleResolver roles = new SignInRoleResolver(settings::providers);
 
         assertThat(roles.roleFor(token("https://one.example", "groups", List.of("staff", "admins"))))
                 .contains(ADMIN);
@@ -66,10 +66,9 @@ class SignInRoleResolverTest {
     @Test
     void groupsAdministerTheInstallation() {
         SignInRoleResolver roles = new SignInRoleResolver(settings(Map.of(
-                        "ANVIL_IDENTITY_PROVIDERS_0_ISSUER", "https://one.example",
-                        "ANVIL_IDENTITY_PROVIDERS_0_CLIENT", "anvil",
-                        "ANVIL_IDENTITY_PROVIDERS_0_ADMINS", "operators=super-admin; audit=read-only-viewer"))
-                .providers());
+                "ANVIL_IDENTITY_PROVIDERS_0_ISSUER", "https://one.example",
+                "ANVIL_IDENTITY_PROVIDERS_0_CLIENT", "anvil",
+                "ANVIL_IDENTITY_PROVIDERS_0_ADMINS", "operators=super-admin; audit=read-only-viewer"))::providers);
         assertThat(roles.adminRoleOf(identity("https://one.example", "anvil", "staff", "operators")))
                 .isEqualTo(AdminRole.SUPER_ADMIN);
         assertThat(roles.adminRoleOf(identity("https://one.example", "anvil", "audit")))

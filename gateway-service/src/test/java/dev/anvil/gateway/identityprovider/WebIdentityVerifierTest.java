@@ -57,7 +57,7 @@ class WebIdentityVerifierTest {
     private static IdentityProviderHttpClient documents(
             Set<String> plaintextHosts, Set<String> operatorIssuers, DnsResolver names) {
         return new IdentityProviderHttpClient(
-                new TrustedAuthorities("ANVIL_IDENTITY_CA", ""), plaintextHosts, operatorIssuers, names);
+                new TrustedAuthorities("ANVIL_IDENTITY_CA", ""), plaintextHosts, operatorIssuers::contains, names);
     }
 
     @BeforeEach

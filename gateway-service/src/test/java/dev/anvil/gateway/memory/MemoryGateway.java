@@ -28,7 +28,7 @@ import dev.anvil.gateway.content.ContentReader;
 import dev.anvil.gateway.content.ContentWriter;
 import dev.anvil.gateway.content.LongReadPins;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
-import dev.anvil.gateway.event.WebhookNames;
+import dev.anvil.gateway.event.Webhooks;
 import dev.anvil.gateway.quota.QuotaGuard;
 import dev.anvil.gateway.s3.BucketLookup;
 import dev.anvil.gateway.s3.Dispatcher;
@@ -42,6 +42,8 @@ import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.TenantBucketName;
 import dev.anvil.gateway.s3.website.WebsiteHandler;
+import dev.anvil.gateway.setting.StoredSetting;
+import dev.anvil.gateway.setting.StoredSettings;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
 import dev.anvil.model.AppPolicy;
@@ -151,7 +153,11 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(MemoryBudget.class, () -> new MemoryBudget(1 << 30, 1 << 30));
         context.registerBean(
                 RequestAdmission.class, () -> new RequestAdmission(64, Duration.ofSeconds(10), MinRate.NONE));
-        context.registerBean(WebhookNames.class, () -> new WebhookNames(List.of("shop")));
+        context.registerBean(
+                Webhooks.class,
+                () -> new Webhooks(new StoredSettings(
+                        () -> List.of(new StoredSetting("webhook/shop", Map.of("url", "https://example.com"))),
+                        () -> 0)));
         context.scan("dev.anvil.gateway.s3");
         context.refresh();
     }

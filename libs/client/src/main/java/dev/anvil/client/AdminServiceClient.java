@@ -21,6 +21,7 @@ import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.DeleteAppRequest;
 import dev.anvil.metadata.v1.DeleteRegionRequest;
 import dev.anvil.metadata.v1.DeleteReplicationRequest;
+import dev.anvil.metadata.v1.DeleteSettingRequest;
 import dev.anvil.metadata.v1.DeleteTenantRequest;
 import dev.anvil.metadata.v1.GetAppRequest;
 import dev.anvil.metadata.v1.GetBucketUsageRequest;
@@ -40,6 +41,7 @@ import dev.anvil.metadata.v1.ListKeysRequest;
 import dev.anvil.metadata.v1.ListRegionsRequest;
 import dev.anvil.metadata.v1.ListReplicationsRequest;
 import dev.anvil.metadata.v1.ListReplicationsResponse;
+import dev.anvil.metadata.v1.ListSettingsRequest;
 import dev.anvil.metadata.v1.ListTasksRequest;
 import dev.anvil.metadata.v1.ListTasksResponse;
 import dev.anvil.metadata.v1.ListTenantsRequest;
@@ -48,6 +50,7 @@ import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.metadata.v1.Policy;
 import dev.anvil.metadata.v1.PolicyRequest;
 import dev.anvil.metadata.v1.PutReplicationRequest;
+import dev.anvil.metadata.v1.PutSettingRequest;
 import dev.anvil.metadata.v1.ReplicationTarget;
 import dev.anvil.metadata.v1.ResetSecretRequest;
 import dev.anvil.metadata.v1.ResumeSweepRequest;
@@ -315,6 +318,24 @@ public final class AdminServiceClient {
                 .stream()
                 .map(IdentityProviderInfo::of)
                 .toList();
+    }
+
+    public List<Setting> settings() {
+        return withDeadline().listSettings(ListSettingsRequest.getDefaultInstance()).getSettingsList().stream()
+                .map(Setting::of)
+                .toList();
+    }
+
+    /** Creates a setting, or replaces all of its fields. */
+    public Setting putSetting(String name, Map<String, String> fields) {
+        PutSettingRequest.Builder request = PutSettingRequest.newBuilder();
+        request.getSettingBuilder().setName(name).putAllFields(fields);
+        return Setting.of(withDeadline().putSetting(request.build()));
+    }
+
+    public void deleteSetting(String name) {
+        var _ = withDeadline()
+                .deleteSetting(DeleteSettingRequest.newBuilder().setName(name).build());
     }
 
     /** Returns the ARN of the new provider. */

@@ -5,6 +5,7 @@ import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.identity.AccessKeys;
 import dev.anvil.metadata.secret.EncryptionKeyCheck;
 import dev.anvil.metadata.secret.SecretEncryptor;
+import dev.anvil.metadata.setting.Settings;
 import dev.anvil.metadata.v1.Key;
 import dev.anvil.metadata.v1.KeyRingGrpc;
 import dev.anvil.metadata.v1.ListKeysRequest;
@@ -15,6 +16,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 @Component
@@ -22,19 +24,23 @@ import org.springframework.stereotype.Component;
 final class KeyRingService extends KeyRingGrpc.KeyRingImplBase {
     private final SecretEncryptor encryptor;
     private final AccessKeys keys;
+    private final Settings settings;
     private final EncryptionKeyCheck check;
     private final AuditLog audit;
 
-    KeyRingService(SecretEncryptor encryptor, AccessKeys keys, EncryptionKeyCheck check, AuditLog audit) {
+    KeyRingService(
+            SecretEncryptor encryptor, AccessKeys keys, Settings settings, EncryptionKeyCheck check, AuditLog audit) {
         this.encryptor = encryptor;
         this.keys = keys;
+        this.settings = settings;
         this.check = check;
         this.audit = audit;
     }
 
     @Override
     public void listKeys(ListKeysRequest request, StreamObserver<ListKeysResponse> observer) {
-        Map<String, Long> counts = keys.countByKey();
+        Map<String, Long> counts = new TreeMap<>(keys.countByKey());
+        settings.countByKey().forEach((key, count) -> counts.merge(key, count, Long::sum));
         Set<String> ids = new LinkedHashSet<>(encryptor.keyIds());
         ids.addAll(counts.keySet());
         ListKeysResponse.Builder response = ListKeysResponse.newBuilder();
@@ -49,7 +55,7 @@ final class KeyRingService extends KeyRingGrpc.KeyRingImplBase {
     /** Runs in many small transactions to avoid long locks, and is recorded in the audit log at the end. */
     @Override
     public void rotateKeys(RotateKeysRequest request, StreamObserver<RotateKeysResponse> observer) {
-        long changed = keys.reencrypt();
+        long changed = keys.reencrypt() + settings.reencrypt();
         check.reencrypt(encryptor);
         audit.addEntry("keys.rotate", encryptor.keyId(), changed + " secrets re-encrypted");
         UnaryResponseSender.send(

@@ -25,6 +25,7 @@ class VersionedMigrationsTest {
             entry(
                     "global/V5__access_key_limits.sql",
                     "ace0a542489a0294e114944930acc4813c7ee1d4e00dfbcf3c7376b89a8a5132"),
+            entry("global/V6__settings.sql", "144fe8dbe16481a4a79ee829f1a244aa60a279677e499379aae624fe478d1c37"),
             entry("regional/V1__tables.sql", "b58eaef4669d7bb6c0a1c8895d75be66d094cc9b6650979442fb1ee48d77bda6"),
             entry("regional/V2__replication.sql", "abea57b39ec2c67a1d1fa3572dee47d1ce914737c079a808a7f9c4bd02900ed8"),
             entry("regional/V3__events.sql", "3eab345d4ac25217ce7ac2e26edac89d75a01826f30de8b871e7d5de019c9797"),

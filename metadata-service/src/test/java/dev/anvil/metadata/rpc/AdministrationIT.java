@@ -2,6 +2,7 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.metadata.rpc.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
@@ -20,6 +21,7 @@ import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.Credential;
 import dev.anvil.metadata.v1.DeleteAppRequest;
 import dev.anvil.metadata.v1.DeleteRegionRequest;
+import dev.anvil.metadata.v1.DeleteSettingRequest;
 import dev.anvil.metadata.v1.ErrorReason;
 import dev.anvil.metadata.v1.GetBucketUsageRequest;
 import dev.anvil.metadata.v1.GetTaskRequest;
@@ -30,14 +32,17 @@ import dev.anvil.metadata.v1.ListAdministratorsRequest;
 import dev.anvil.metadata.v1.ListAllBucketsRequest;
 import dev.anvil.metadata.v1.ListAuditRequest;
 import dev.anvil.metadata.v1.ListKeysRequest;
+import dev.anvil.metadata.v1.ListSettingsRequest;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
 import dev.anvil.metadata.v1.Policy;
 import dev.anvil.metadata.v1.PolicyRequest;
+import dev.anvil.metadata.v1.PutSettingRequest;
 import dev.anvil.metadata.v1.QuotaChange;
 import dev.anvil.metadata.v1.ResetSecretRequest;
 import dev.anvil.metadata.v1.RetiringSecret;
 import dev.anvil.metadata.v1.RotateKeysRequest;
 import dev.anvil.metadata.v1.RotateSecretRequest;
+import dev.anvil.metadata.v1.SettingCatalogueGrpc;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
@@ -262,16 +267,17 @@ class AdministrationIT {
                             CreateTenantRequest.newBuilder().setName(tenant).build());
             made = createApp(
                     AppCatalogueGrpc.newBlockingStub(before.channel()), "kept", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
+            var _ = SettingCatalogueGrpc.newBlockingStub(before.channel()).putSetting(webhook("shop", "secret"));
         }
         Map<String, String> both =
                 Map.of("anvil.secret-encryption-key", newer, "anvil.secret-decryption-keys", RunningService.KEY);
         try (RunningService during = RunningService.start(global.url(), regional.url(), both)) {
             KeyRingGrpc.KeyRingBlockingStub keys = KeyRingGrpc.newBlockingStub(during.channel());
             assertThat(keys.rotateKeys(RotateKeysRequest.getDefaultInstance()).getChanged())
-                    .isEqualTo(1);
+                    .isEqualTo(2);
             assertThat(keys.listKeys(ListKeysRequest.getDefaultInstance()).getKeysList())
                     .extracting(Key::getSecrets)
-                    .containsExactly(1L, 0L);
+                    .containsExactly(2L, 0L);
         }
         try (RunningService after =
                 RunningService.start(global.url(), regional.url(), Map.of("anvil.secret-encryption-key", newer))) {
@@ -281,7 +287,38 @@ class AdministrationIT {
                                     .build())
                             .getClientSecret())
                     .isEqualTo(made.getClientSecret());
+            assertThat(SettingCatalogueGrpc.newBlockingStub(after.channel())
+                            .listSettings(ListSettingsRequest.getDefaultInstance())
+                            .getSettingsList())
+                    .containsExactly(webhook("shop", "secret").getSetting());
         }
+    }
+
+    private static PutSettingRequest webhook(String name, String token) {
+        PutSettingRequest.Builder request = PutSettingRequest.newBuilder().addSecretFields("token");
+        request.getSettingBuilder()
+                .setName("webhook/" + name)
+                .putFields("url", "https://a")
+                .putFields("token", token);
+        return request.build();
+    }
+
+    @Test
+    void settingsAreLimitedAndAuditedWithoutTheirSecrets() {
+        var settings = SettingCatalogueGrpc.newBlockingStub(service.channel());
+        for (int number = 0; number < 100; number++) {
+            var _ = settings.putSetting(webhook("hook-" + number, "secret"));
+        }
+        assertRefused(ErrorReason.ERROR_REASON_LIMIT_EXCEEDED, () -> settings.putSetting(webhook("more", "secret")));
+        assertThatThrownBy(() -> settings.putSetting(webhook("hook-0", "x".repeat(16 << 10))))
+                .hasMessageContaining("at most 16384 bytes");
+
+        var _ = settings.putSetting(webhook("hook-0", "replaced"));
+        assertThat(log("webhook/hook-0").getFirst().getDetail()).isEqualTo("{url=https://a}");
+        DeleteSettingRequest delete =
+                DeleteSettingRequest.newBuilder().setName("webhook/hook-0").build();
+        var _ = settings.deleteSetting(delete);
+        assertThatThrownBy(() -> settings.deleteSetting(delete)).hasMessageContaining("there is no setting");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ import software.amazon.awssdk.services.s3.model.Event;
 import software.amazon.awssdk.services.s3.model.FilterRuleName;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** A webhook receives the events of a bucket, also if it refuses them at first. */
+/** A webhook that is added during operation receives the events of a bucket, also if it refuses them at first. */
 class NotificationsIT {
     private static final String BUCKET = "orders";
     private static final String ARN = "arn:minio:sqs::shop:webhook";
@@ -38,16 +39,18 @@ class NotificationsIT {
         HttpServer webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         webhook.createContext("/events", this::receive);
         webhook.start();
-        try (AllInOne suite = AllInOne.up(
-                        folder.resolve("data"),
-                        Map.of(
-                                "ANVIL_EVENTS_WEBHOOKS_0_NAME",
-                                "shop",
-                                "ANVIL_EVENTS_WEBHOOKS_0_URL",
-                                "http://127.0.0.1:" + webhook.getAddress().getPort() + "/events",
-                                "ANVIL_EVENTS_WEBHOOKS_0_TOKEN",
-                                "secret-token"));
+        String url = "url=http://127.0.0.1:" + webhook.getAddress().getPort() + "/events";
+        Path token = Files.writeString(folder.resolve("token"), "secret-token\n");
+        try (AllInOne suite = AllInOne.up(folder.resolve("data"), Map.of());
                 S3Client s3 = suite.client()) {
+            assertThat(suite.anvil("admin", "settings", "set", "webhook/shop", "url=ftp://example.com")
+                            .output())
+                    .contains("url is 'ftp://example.com'");
+            suite.anvil("admin", "settings", "set", "webhook/shop", url, "--from-file", "token=" + token)
+                    .succeeded();
+            assertThat(suite.anvil("admin", "settings", "list").succeeded().output())
+                    .contains("webhook/shop", "/events", "(hidden)")
+                    .doesNotContain("secret-token");
             s3.createBucket(b -> b.bucket(BUCKET));
             assertThatThrownBy(() -> subscribe(s3, "arn:minio:sqs::other:webhook"))
                     .isInstanceOfSatisfying(
@@ -61,7 +64,7 @@ class NotificationsIT {
             s3.putObject(b -> b.bucket(BUCKET).key("in/a b.json"), RequestBody.fromString("{}"));
             s3.putObject(b -> b.bucket(BUCKET).key("other.json"), RequestBody.fromString("{}"));
             s3.deleteObject(b -> b.bucket(BUCKET).key("in/a b.json"));
-            Waiting.until("the webhook has received the events", Duration.ofSeconds(20), () -> received.size() == 2);
+            Waiting.until("the webhook has received the events", Duration.ofSeconds(30), () -> received.size() == 2);
             assertThat(received)
                     .anySatisfy(event -> assertThat(event)
                             .contains("\"eventName\":\"ObjectCreated:Put\"", "\"key\":\"in%2Fa+b.json\"", "\"size\":2"))

@@ -4,7 +4,7 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.event.NotificationRules;
-import dev.anvil.gateway.event.WebhookNames;
+import dev.anvil.gateway.event.Webhooks;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
@@ -18,9 +18,9 @@ final class NotificationOperations implements S3OperationProvider {
 
     private final BucketSettingUpdater settings;
     private final UncachedBucketLookup buckets;
-    private final WebhookNames webhooks;
+    private final Webhooks webhooks;
 
-    NotificationOperations(BucketSettingUpdater settings, UncachedBucketLookup buckets, WebhookNames webhooks) {
+    NotificationOperations(BucketSettingUpdater settings, UncachedBucketLookup buckets, Webhooks webhooks) {
         this.settings = settings;
         this.buckets = buckets;
         this.webhooks = webhooks;

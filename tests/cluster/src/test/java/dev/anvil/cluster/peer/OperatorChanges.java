@@ -22,12 +22,14 @@ import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.DeleteAppRequest;
 import dev.anvil.metadata.v1.DeleteRegionRequest;
 import dev.anvil.metadata.v1.DeleteReplicationRequest;
+import dev.anvil.metadata.v1.DeleteSettingRequest;
 import dev.anvil.metadata.v1.DeleteTenantRequest;
 import dev.anvil.metadata.v1.ListAuditRequest;
 import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.metadata.v1.Policy;
 import dev.anvil.metadata.v1.PolicyRequest;
 import dev.anvil.metadata.v1.PutReplicationRequest;
+import dev.anvil.metadata.v1.PutSettingRequest;
 import dev.anvil.metadata.v1.QuotaChange;
 import dev.anvil.metadata.v1.ReplicationTarget;
 import dev.anvil.metadata.v1.ResetSecretRequest;
@@ -35,6 +37,7 @@ import dev.anvil.metadata.v1.ResumeSweepRequest;
 import dev.anvil.metadata.v1.RetryTaskRequest;
 import dev.anvil.metadata.v1.RotateKeysRequest;
 import dev.anvil.metadata.v1.RotateSecretRequest;
+import dev.anvil.metadata.v1.Setting;
 import dev.anvil.metadata.v1.UpdateAppRequest;
 import dev.anvil.metadata.v1.UpdateBucketRequest;
 import dev.anvil.metadata.v1.UpdateRegionRequest;
@@ -131,6 +134,17 @@ public final class OperatorChanges implements AutoCloseable {
                 "CancelTask",
                 () -> admin.cancelTask(
                         CancelTaskRequest.newBuilder().setTaskId(task).build()));
+        changes.put(
+                "PutSetting",
+                () -> admin.putSetting(PutSettingRequest.newBuilder()
+                        .setSetting(
+                                Setting.newBuilder().setName("webhook/audited").putFields("url", "https://example.com"))
+                        .build()));
+        changes.put(
+                "DeleteSetting",
+                () -> admin.deleteSetting(DeleteSettingRequest.newBuilder()
+                        .setName("webhook/audited")
+                        .build()));
         changes.put("ResumeSweep", () -> admin.resumeSweep(ResumeSweepRequest.getDefaultInstance()));
         changes.put("RotateKeys", () -> admin.rotateKeys(RotateKeysRequest.getDefaultInstance()));
         changes.put("SetNodeState", this::tellANode);

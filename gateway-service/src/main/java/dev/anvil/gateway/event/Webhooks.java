@@ -1,0 +1,63 @@
+package dev.anvil.gateway.event;
+
+import dev.anvil.gateway.event.EventSettings.Webhook;
+import dev.anvil.gateway.setting.SettingType;
+import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The webhooks that notification configurations can refer to. Variables take precedence over stored settings. */
+public final class Webhooks {
+    static final SettingType<Webhook> TYPE = new SettingType<>(
+            "webhook",
+            true,
+            "ANVIL_EVENTS_WEBHOOKS_n_",
+            List.of("url", "token"),
+            Set.of("token"),
+            setting -> new Webhook(setting.id(), setting.field("url"), setting.field("token")));
+
+    private final List<Webhook> ofVariables;
+    private final Supplier<List<Webhook>> stored;
+
+    public Webhooks(StoredSettings settings) {
+        this(List.of(), settings);
+    }
+
+    Webhooks(List<Webhook> ofVariables, StoredSettings settings) {
+        this.ofVariables = List.copyOf(ofVariables);
+        this.stored = settings.of(TYPE);
+    }
+
+    boolean isEmpty() {
+        return ofVariables.isEmpty() && stored.get().isEmpty();
+    }
+
+    Optional<Webhook> find(String name) {
+        return named(name, ofVariables).or(() -> named(name, stored.get()));
+    }
+
+    private static Optional<Webhook> named(String name, List<Webhook> webhooks) {
+        return webhooks.stream().filter(webhook -> webhook.name().equals(name)).findFirst();
+    }
+
+    public void requireAll(NotificationRules rules) {
+        for (NotificationRule rule : rules.rules()) {
+            if (find(rule.webhook()).isEmpty()) {
+                List<String> names = Stream.concat(ofVariables.stream(), stored.get().stream())
+                        .map(Webhook::name)
+                        .distinct()
+                        .toList();
+                throw new S3ErrorException(
+                                S3ErrorCode.INVALID_ARGUMENT,
+                                "Unable to validate the following destination configurations. The webhooks of this store are: "
+                                        + (names.isEmpty() ? "none" : String.join(", ", names)))
+                        .with("ArgumentName", rule.arn());
+            }
+        }
+    }
+}

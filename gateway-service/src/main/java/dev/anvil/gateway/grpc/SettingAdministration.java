@@ -1,0 +1,82 @@
+package dev.anvil.gateway.grpc;
+
+import dev.anvil.gateway.setting.SettingType;
+import dev.anvil.gateway.setting.StoredSetting;
+import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.metadata.v1.DeleteSettingRequest;
+import dev.anvil.metadata.v1.DeleteSettingResponse;
+import dev.anvil.metadata.v1.ListSettingsRequest;
+import dev.anvil.metadata.v1.ListSettingsResponse;
+import dev.anvil.metadata.v1.PutSettingRequest;
+import dev.anvil.metadata.v1.Setting;
+import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.util.List;
+import java.util.Optional;
+
+/** Validates settings before they are stored, and hides their secrets from administrators. */
+final class SettingAdministration {
+    private static final String HIDDEN = "(hidden)";
+
+    private final List<SettingType<?>> types;
+    private final StoredSettings settings;
+
+    SettingAdministration(List<SettingType<?>> types, StoredSettings settings) {
+        this.types = List.copyOf(types);
+        this.settings = settings;
+    }
+
+    Setting put(PutSettingRequest request, AdminBackendClients backends) {
+        Setting setting = request.getSetting();
+        SettingType<?> type = typeOf(setting)
+                .orElseThrow(() -> ServiceFailure.invalid("unknown setting '" + setting.getName() + "': give one of "
+                        + String.join(
+                                ", ",
+                                types.stream().map(SettingType::usage).sorted().toList())));
+        var _ = IllegalArgumentExceptionTranslator.read(stored(setting), type::parse);
+        Setting result = backends.settings()
+                .putSetting(PutSettingRequest.newBuilder()
+                        .setSetting(setting)
+                        .addAllSecretFields(type.secrets())
+                        .build());
+        settings.invalidate();
+        return withoutSecrets(result);
+    }
+
+    DeleteSettingResponse delete(DeleteSettingRequest request, AdminBackendClients backends) {
+        DeleteSettingResponse response = backends.settings().deleteSetting(request);
+        settings.invalidate();
+        return response;
+    }
+
+    ListSettingsResponse list(ListSettingsRequest request, AdminBackendClients backends) {
+        return ListSettingsResponse.newBuilder()
+                .addAllSettings(backends.settings().listSettings(request).getSettingsList().stream()
+                        .map(this::withoutSecrets)
+                        .toList())
+                .build();
+    }
+
+    /** Also hides the fields that only a later release knows. */
+    private Setting withoutSecrets(Setting setting) {
+        Optional<SettingType<?>> type = typeOf(setting);
+        Setting.Builder shown = setting.toBuilder();
+        for (String field : setting.getFieldsMap().keySet()) {
+            if (type.filter(known ->
+                            known.fields().contains(field) && !known.secrets().contains(field))
+                    .isEmpty()) {
+                shown.putFields(field, HIDDEN);
+            }
+        }
+        return shown.build();
+    }
+
+    private Optional<SettingType<?>> typeOf(Setting setting) {
+        String name = stored(setting).type();
+        return types.stream().filter(type -> type.name().equals(name)).findFirst();
+    }
+
+    private static StoredSetting stored(Setting setting) {
+        return new StoredSetting(setting.getName(), setting.getFieldsMap());
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.setting;
+
+import org.jspecify.annotations.NullMarked;
