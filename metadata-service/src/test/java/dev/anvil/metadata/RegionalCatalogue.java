@@ -84,7 +84,7 @@ public final class RegionalCatalogue implements AutoCloseable {
         jdbc = JdbcClient.create(pool.dataSource());
         database = new RegionalDatabase(jdbc, new TransactionTemplate(new JdbcTransactionManager(pool.dataSource())));
         BlobSqlParameters parameters = new BlobSqlParameters(rules);
-        buckets = new RegionalBucketRows(database, rules.reclaimDelay());
+        buckets = new RegionalBucketRows(database, rules);
         commits = new ObjectCommits(database, parameters);
         lookups = new ObjectLookups(database, buckets);
         deletions = new ObjectDeletions(database, parameters, InstantSource.system());

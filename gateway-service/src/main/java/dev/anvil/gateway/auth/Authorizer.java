@@ -16,6 +16,7 @@ import dev.anvil.policy.PolicyResult;
 import dev.anvil.policy.RequestPrincipal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /**
  * Authorizes requests by all policies and access control lists, with the evaluation logic of AWS: an explicit denial of
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * policies. Otherwise access control lists decide. Everything else is denied, and also everything that the policy of
  * the access key does not allow.
  */
+@Component
 public final class Authorizer {
     private final ParsedBucketSettingsCache<BucketAccessControl> accessControls =
             new ParsedBucketSettingsCache<>(BucketAccessControl::of);

@@ -6,17 +6,21 @@ import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.CatalogueChangeListener;
 import dev.anvil.gateway.s3.BucketLookup;
 import dev.anvil.model.BucketName;
-import dev.anvil.runtime.memory.MemoryAccount;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** A cache of buckets by name. */
+@Component
 final class CachedBuckets implements BucketLookup, CatalogueChangeListener, MeterBinder {
     private final RefreshingCache<BucketName, Bucket> cache;
 
-    CachedBuckets(CacheSettings settings, MemoryAccount memory, Ticker ticker, BucketCatalogue catalogue) {
-        this.cache = new RefreshingCache<>(settings, memory, CacheWeights::of, ticker, catalogue::find);
+    CachedBuckets(CacheSettings settings, MemoryBudget memory, Ticker ticker, BucketCatalogue catalogue) {
+        this.cache = new RefreshingCache<>(
+                settings, memory.openShare("buckets", MemoryArea.HEAP, 4), CacheWeights::of, ticker, catalogue::find);
     }
 
     @Override

@@ -7,21 +7,25 @@ import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.CredentialSource;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
-import dev.anvil.runtime.memory.MemoryAccount;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** A cache of credentials by access key id. */
+@Component
 final class CachedCredentials implements CredentialDirectory, CatalogueChangeListener, MeterBinder {
     private final RefreshingCache<String, Credential> cache;
     private final InstantSource clock;
 
     CachedCredentials(
-            CacheSettings settings, MemoryAccount memory, Ticker ticker, CredentialSource source, InstantSource clock) {
+            CacheSettings settings, MemoryBudget memory, Ticker ticker, CredentialSource source, InstantSource clock) {
         this.clock = clock;
-        this.cache = new RefreshingCache<>(settings, memory, CacheWeights::of, ticker, source::find);
+        this.cache = new RefreshingCache<>(
+                settings, memory.openShare("credentials", MemoryArea.HEAP, 2), CacheWeights::of, ticker, source::find);
     }
 
     @Override

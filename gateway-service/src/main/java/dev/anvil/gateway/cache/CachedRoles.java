@@ -7,17 +7,21 @@ import dev.anvil.gateway.catalogue.Role;
 import dev.anvil.gateway.catalogue.RoleSource;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
-import dev.anvil.runtime.memory.MemoryAccount;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** A cache of roles by id. */
+@Component
 final class CachedRoles implements RoleDirectory, CatalogueChangeListener, MeterBinder {
     private final RefreshingCache<String, Role> cache;
 
-    CachedRoles(CacheSettings settings, MemoryAccount memory, Ticker ticker, RoleSource source) {
-        this.cache = new RefreshingCache<>(settings, memory, CacheWeights::of, ticker, source::find);
+    CachedRoles(CacheSettings settings, MemoryBudget memory, Ticker ticker, RoleSource source) {
+        this.cache = new RefreshingCache<>(
+                settings, memory.openShare("roles", MemoryArea.HEAP, 1), CacheWeights::of, ticker, source::find);
     }
 
     @Override

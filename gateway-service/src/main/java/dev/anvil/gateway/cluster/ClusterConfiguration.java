@@ -4,11 +4,9 @@ import dev.anvil.runtime.membership.MembershipLink;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(AnnouncementSettings.class)
-@Import(GatewayAnnouncementSource.class)
 class ClusterConfiguration {
     @Bean
     MembershipPlacementViewSource placementViews(MembershipLink membership) {

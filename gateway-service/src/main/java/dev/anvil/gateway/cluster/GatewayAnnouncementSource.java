@@ -11,11 +11,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationListener;
 import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
+import org.springframework.stereotype.Component;
 
 /**
  * Announces this gateway to membership, as soon as its port is known. The node id is new after each start, because
  * gateways are stateless.
  */
+@Component
 final class GatewayAnnouncementSource implements AnnouncementSource, ApplicationListener<GrpcServerStartedEvent> {
     private final NodeId nodeId = NodeId.create();
     private final AnnouncementSettings settings;

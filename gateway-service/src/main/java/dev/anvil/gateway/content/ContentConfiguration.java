@@ -2,23 +2,21 @@ package dev.anvil.gateway.content;
 
 import dev.anvil.blob.BlobIoFactory;
 import dev.anvil.blob.BlobIoSettings;
+import dev.anvil.blob.BlobReader;
+import dev.anvil.blob.BlobWriter;
 import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.CodingKernelSettingParser;
-import dev.anvil.blob.DamageListener;
 import dev.anvil.blob.peer.GrpcDrivesClient;
-import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.erasure.ErasureCoderFactory;
 import dev.anvil.gateway.cluster.MembershipDriveAddresses;
 import dev.anvil.gateway.cluster.PlacementViewSource;
 import dev.anvil.model.CatalogueStamp;
-import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -27,11 +25,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ContentSettings.class)
-@Import({ErasureCoderWarmUp.class, LongReadPins.class, ContentCopier.class})
 class ContentConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(ContentConfiguration.class);
 
@@ -71,35 +67,22 @@ class ContentConfiguration {
     }
 
     @Bean
-    MeterBinder blobMeters(BlobIoFactory blobs) {
-        return new BlobMeters(blobs.statistics());
-    }
-
-    @Bean
     BlobIoFactory blobIo(GrpcDrivesClient drives, ErasureCoderFactory coding, BufferPool buffers, InstantSource clock) {
         return new BlobIoFactory(drives, coding, BlobIoSettings.DEFAULT, buffers, clock);
     }
 
     @Bean
-    ContentWriter contentWriter(BlobIoFactory blobs, PlacementViewSource views, InstantSource clock) {
-        return new ContentWriter(blobs.writer(), views, clock);
+    BlobWriter blobWriter(BlobIoFactory blobs) {
+        return blobs.writer();
     }
 
     @Bean
-    BackgroundTask longReadPinning(LongReadPins longReadPins) {
-        return new BackgroundTask("long-read-pins", () -> {
-            longReadPins.renew();
-            return longReadPins.untilNextRenewal();
-        });
+    BlobReader blobReader(BlobIoFactory blobs) {
+        return blobs.reader();
     }
 
     @Bean
-    ContentReader contentReader(
-            BlobIoFactory blobs,
-            ObjectCatalogue objects,
-            DamageListener damageListener,
-            LongReadPins longReadPins,
-            PlacementViewSource views) {
-        return new ContentReader(blobs.reader(), objects, damageListener, longReadPins, views);
+    BlobMeters blobMeters(BlobIoFactory blobs) {
+        return new BlobMeters(blobs.statistics());
     }
 }

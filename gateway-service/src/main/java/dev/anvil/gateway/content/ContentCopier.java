@@ -14,8 +14,10 @@ import java.io.InputStream;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Creates new content from a range of an object by reading and writing the data. */
+@Component
 public final class ContentCopier {
     private final ContentReader reader;
     private final ContentWriter writer;

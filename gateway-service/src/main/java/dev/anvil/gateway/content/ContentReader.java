@@ -33,8 +33,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /** Reads the content of objects from their blobs. */
+@Component
 public final class ContentReader {
     private static final Logger LOG = LoggerFactory.getLogger(ContentReader.class);
     private static final int MAX_PROBED_BLOBS = 8;

@@ -23,8 +23,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Writes bodies to drives. After a failure it deletes the shards that it can reach; the sweep deletes the rest. */
+@Component
 public final class ContentWriter {
     /** S3's limit for an object that is uploaded at once, and for a part. */
     public static final long MAX_BYTES = 5L << 30;

@@ -5,6 +5,7 @@ import dev.anvil.catalogue.blob.BlobPins;
 import dev.anvil.catalogue.blob.BlobPins.PinResult;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.ObjectBlobOffsets;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Duration;
 import java.util.HashSet;
@@ -15,11 +16,14 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
 
 /**
  * Keeps the blobs of long reads if their object is overwritten or deleted in the meantime. The catalogue keeps dead
  * blobs for some time anyway; for reads that take longer, their pins are renewed periodically.
  */
+@Component
 public final class LongReadPins {
     private static final Logger LOG = LoggerFactory.getLogger(LongReadPins.class);
 
@@ -116,5 +120,13 @@ public final class LongReadPins {
     Duration untilNextRenewal() {
         Duration delay = pinnedFor.isZero() ? MAX_DELAY : pinnedFor.dividedBy(RENEWALS);
         return delay.compareTo(MIN_DELAY) < 0 ? MIN_DELAY : delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay;
+    }
+
+    @Bean
+    BackgroundTask longReadPinning() {
+        return new BackgroundTask("long-read-pins", () -> {
+            renew();
+            return untilNextRenewal();
+        });
     }
 }

@@ -17,8 +17,10 @@ import io.grpc.stub.StreamObserver;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
+import org.springframework.stereotype.Component;
 
 /** Issues access tokens for client ids and secrets, and tells callers what they may do. */
+@Component
 final class AccessTokenGrpcService extends AuthServiceImplBase {
     private static final int MAX_SCOPES = 100;
     private static final int MAX_ACTIONS = 200;

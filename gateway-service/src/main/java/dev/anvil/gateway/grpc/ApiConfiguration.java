@@ -1,23 +1,13 @@
 package dev.anvil.gateway.grpc;
 
 import dev.anvil.catalogue.ObjectCatalogue;
-import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.gateway.admission.GrpcCallSizeLimits;
 import dev.anvil.gateway.admission.RequestAdmission;
-import dev.anvil.gateway.auth.AccessKeyResolver;
-import dev.anvil.gateway.auth.CredentialDirectory;
-import dev.anvil.gateway.body.BlockPool;
 import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
-import dev.anvil.gateway.catalogue.IdentityCatalogue;
-import dev.anvil.gateway.content.ContentReader;
-import dev.anvil.gateway.content.ContentWriter;
-import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
-import dev.anvil.gateway.iam.PolicySimulator;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
 import dev.anvil.gateway.quota.QuotaGuard;
 import dev.anvil.gateway.replication.TargetBucketPreparer;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.object.ObjectCopying;
 import dev.anvil.gateway.s3.object.ObjectLookup;
 import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSettings;
@@ -33,12 +23,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.grpc.server.ServerBuilderCustomizer;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(AccessTokenSettings.class)
-@Import({AccessTokenGrpcService.class, AuthorizingBucketLookup.class, BucketGrpcService.class})
 class ApiConfiguration {
     @Bean
     ClientFacingGrpcServices publicServices() {
@@ -63,33 +51,6 @@ class ApiConfiguration {
         return builder -> builder.addStreamTracerFactory(UploadRateTracer.FACTORY);
     }
 
-    @Bean
-    BindableService objectGrpcService(
-            AuthorizingBucketLookup buckets,
-            StaleBucketRetry retry,
-            ObjectCatalogue objects,
-            UploadCatalogue uploads,
-            ObjectLookup lookup,
-            ObjectCopying copying,
-            ContentWriter writer,
-            ContentReader reader,
-            BlockPool blocks,
-            QuotaGuard quotas,
-            ObjectDataKeyFactory keys,
-            RequestAdmission admission,
-            InstantSource clock) {
-        NewObjectDefaults defaults = new NewObjectDefaults(keys, clock);
-        ObjectUpload upload =
-                new ObjectUpload(buckets, retry, writer, objects, uploads, blocks, quotas::admit, defaults, clock);
-        MultipartUploads multipartUploads =
-                new MultipartUploads(buckets, retry, uploads, quotas::admit, defaults, clock);
-        ObjectCopier copier = new ObjectCopier(buckets, lookup, copying, quotas::admit, defaults);
-        ObjectDownload download = new ObjectDownload(buckets, lookup, reader, keys);
-        ObjectGrpcService service = new ObjectGrpcService(
-                buckets, retry, objects, lookup, upload, multipartUploads, copier, download, admission);
-        return () -> PutObjectRequestMarshaller.in(service.bindService());
-    }
-
     @Bean(destroyMethod = "close")
     AdminBackendClients adminBackends(
             ManagedChannel metadataChannel, MembershipLink membership, ServiceChannelFactory channels) {
@@ -108,23 +69,43 @@ class ApiConfiguration {
             AdminBackendClients backends,
             StorageNodeClients storageNodes,
             CatalogueChangeListeners changes,
-            CredentialDirectory credentials,
-            AccessKeyResolver keys,
-            PolicySimulator simulator,
-            IdentityCatalogue identities,
+            PolicyExplainer policies,
+            TenantIamClient actions,
+            IdentityImporter importer,
             ProviderDiagnostics diagnostics,
             List<SettingType<?>> settingTypes,
             StoredSettings storedSettings,
             TargetBucketPreparer targetBuckets) {
-        TenantIamClient actions = new TenantIamClient(identities);
+
         return new AdminGrpcService(
                 backends,
                 storageNodes,
                 changes,
-                new PolicyExplainer(credentials, keys, simulator),
+                policies,
                 new IdentityProviderAdministration(actions, diagnostics),
-                new IdentityImporter(actions, identities),
+                importer,
                 new SettingAdministration(settingTypes, storedSettings),
                 targetBuckets::prepare);
+    }
+
+    @Bean
+    ObjectUpload.QuotaCheck grpcQuotaCheck(QuotaGuard quotas) {
+        return quotas::admit;
+    }
+
+    @Bean
+    BindableService objectGrpcService(
+            AuthorizingBucketLookup buckets,
+            StaleBucketRetry retry,
+            ObjectCatalogue objects,
+            ObjectLookup lookup,
+            ObjectUpload upload,
+            MultipartUploads multipartUploads,
+            ObjectCopier copier,
+            ObjectDownload download,
+            RequestAdmission admission) {
+        ObjectGrpcService service = new ObjectGrpcService(
+                buckets, retry, objects, lookup, upload, multipartUploads, copier, download, admission);
+        return () -> PutObjectRequestMarshaller.in(service.bindService());
     }
 }

@@ -13,8 +13,10 @@ import dev.anvil.model.ObjectKey;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import org.springframework.stereotype.Component;
 
 /** Looks up the bucket of a call and authorizes the caller. */
+@Component
 final class AuthorizingBucketLookup {
     /** An existing bucket and the key of an object, which may not exist. */
     record Target(Bucket bucket, ObjectKey key) {}

@@ -10,8 +10,10 @@ import dev.anvil.policy.Policy;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.Set;
+import org.springframework.stereotype.Component;
 
 /** Creates users, groups, policies and access keys that come from another store. */
+@Component
 final class IdentityImporter {
     private static final Set<String> ACTIONS = Set.of(
             "AddUserToGroup",

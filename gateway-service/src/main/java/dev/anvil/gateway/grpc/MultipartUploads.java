@@ -27,8 +27,10 @@ import dev.anvil.model.VersionId;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalLong;
+import org.springframework.stereotype.Component;
 
 /** Creates, lists, completes and aborts multipart uploads. */
+@Component
 final class MultipartUploads {
     private static final int PAGE_SIZE = 1_000;
 

@@ -13,8 +13,10 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Applies the settings of buckets to objects that are uploaded by gRPC, as for S3. */
+@Component
 final class NewObjectDefaults {
     /** The object lock and the encryption of a new object. */
     record Settings(VersionProtection protection, Optional<NewObjectDataKey> dataKey) {}

@@ -18,8 +18,10 @@ import dev.anvil.s3.http.RequestHeaders;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Copies objects. */
+@Component
 final class ObjectCopier {
     /** The number of attempts if the source is overwritten during the copy. */
     private static final int MAX_ATTEMPTS = 5;

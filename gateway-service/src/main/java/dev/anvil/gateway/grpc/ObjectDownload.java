@@ -16,8 +16,10 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import java.io.IOException;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Returns an object: its metadata, then its bytes. */
+@Component
 final class ObjectDownload {
     /** Receives the metadata and the bytes. */
     interface Receiver {

@@ -34,8 +34,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
 
 /** Stores an object from a stream of chunks. */
+@Component
 final class ObjectUpload {
     /** The checksum that S3 uses by default. */
     private static final Set<Checksum.Algorithm> CHECKSUMS = Set.of(Checksum.Algorithm.CRC64NVME);

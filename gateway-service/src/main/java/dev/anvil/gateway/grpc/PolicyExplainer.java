@@ -19,8 +19,10 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.springframework.stereotype.Component;
 
 /** Explains to administrators whether an app may execute an action. */
+@Component
 final class PolicyExplainer {
     private final CredentialDirectory credentials;
     private final AccessKeyResolver keys;

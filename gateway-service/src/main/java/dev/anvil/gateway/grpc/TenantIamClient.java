@@ -8,8 +8,10 @@ import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.Map;
+import org.springframework.stereotype.Component;
 
 /** Executes actions of IAM in the account of any tenant. The caller must be an administrator of the installation. */
+@Component
 final class TenantIamClient {
     private final IdentityCatalogue catalogue;
 

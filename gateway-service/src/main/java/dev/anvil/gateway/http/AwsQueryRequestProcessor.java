@@ -17,8 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.springframework.stereotype.Component;
 
 /** Processes requests to AWS APIs with the query protocol, such as IAM and STS, on the port of S3. */
+@Component
 final class AwsQueryRequestProcessor {
     private static final int MAX_PARAMETERS = 500;
     private static final String FORM_TYPE = "application/x-www-form-urlencoded";

@@ -3,8 +3,10 @@ package dev.anvil.gateway.http;
 import dev.anvil.gateway.catalogue.CatalogueAvailability;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
 
 /** A gateway whose catalogue is full stays ready: load balancers must still send reads and deletions to it. */
+@Component
 record CatalogueReadiness(ObjectProvider<CatalogueAvailability> catalogues) implements ReadinessCondition {
     @Override
     public Optional<String> problem() {

@@ -5,8 +5,10 @@ import dev.anvil.placement.DriveState;
 import dev.anvil.placement.PlacementView;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
 
 /** Objects can only be stored if there are drives for them. Full drives still serve reads and deletions. */
+@Component
 record DriveReadiness(ObjectProvider<PlacementViewSource> views) implements ReadinessCondition {
     @Override
     public Optional<String> problem() {

@@ -14,11 +14,13 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
+import org.springframework.stereotype.Component;
 
 /**
  * The entry point for all HTTP requests: websites, health checks, S3, the AWS query APIs and MinIO's
  * administration API. Exceptions result in S3's error document.
  */
+@Component
 final class GatewayServlet extends HttpServlet {
     /**
      * The size up to which Tomcat reads and discards an unused body in order to keep the connection. For larger bodies

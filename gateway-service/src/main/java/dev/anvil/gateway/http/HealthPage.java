@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.springframework.stereotype.Component;
 
 /**
  * Answers unsigned health checks: {@code GET /} reports that the gateway is running, and {@code GET /ready} whether it
  * should receive requests. The paths of MinIO have the same answers. Signed requests to these paths are ordinary S3
  * requests.
  */
+@Component
 final class HealthPage {
     private static final Set<String> LIVE_PATHS = Set.of("/", "/minio/health/live");
     private static final Set<String> READY_PATHS =

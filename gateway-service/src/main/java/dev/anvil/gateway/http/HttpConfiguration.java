@@ -6,15 +6,7 @@ import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.BlockPool;
-import dev.anvil.gateway.catalogue.CatalogueAvailability;
-import dev.anvil.gateway.cluster.PlacementViewSource;
-import dev.anvil.gateway.minio.MinioAdminApi;
-import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.region.ForwardLimit;
-import dev.anvil.gateway.region.ForwardSignature;
-import dev.anvil.gateway.s3.BucketLookup;
-import dev.anvil.gateway.s3.Dispatcher;
-import dev.anvil.gateway.s3.logging.AccessLogs;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
@@ -26,7 +18,6 @@ import dev.anvil.signature.Authenticator;
 import dev.anvil.signature.SigV2Setting;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -47,7 +38,7 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(HttpSettings.class)
-@Import({LoopbackConnector.class, BlockPool.class})
+@Import(BlockPool.class)
 class HttpConfiguration {
     private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(10);
 
@@ -73,18 +64,6 @@ class HttpConfiguration {
                 settings.clientSilence(),
                 limits.connections(),
                 new MinRate(Math.max(1, settings.clientMinRate()), settings.clientSilence()));
-    }
-
-    @Bean
-    TomcatCustomizer tomcatCustomizer(
-            ListenAddresses addresses,
-            HttpSettings settings,
-            ClientConnectionSettings connectionSettings,
-            SslBundles bundles,
-            LoopbackConnector loopbackConnector,
-            MemoryBudget memory) {
-        return new TomcatCustomizer(
-                addresses.s3(), settings.s3Listen().port(), connectionSettings, bundles, loopbackConnector, memory);
     }
 
     @Bean
@@ -137,16 +116,6 @@ class HttpConfiguration {
     }
 
     @Bean
-    ReadinessCondition driveReadiness(ObjectProvider<PlacementViewSource> views) {
-        return new DriveReadiness(views);
-    }
-
-    @Bean
-    ReadinessCondition catalogueReadiness(ObjectProvider<CatalogueAvailability> catalogues) {
-        return new CatalogueReadiness(catalogues);
-    }
-
-    @Bean
     ReadinessCondition membershipReadiness(ObjectProvider<MembershipLink> links) {
         return () -> links.stream()
                 .filter(link -> link.current() == ClusterView.EMPTY)
@@ -186,62 +155,17 @@ class HttpConfiguration {
     }
 
     @Bean
-    ServletRegistrationBean<GatewayServlet> s3Servlet(
-            Authenticator<Caller.App> authenticator,
-            ForwardSignature forwardSignature,
-            Dispatcher dispatcher,
-            RequestAdmission admission,
-            AppRateLimiter rateLimiter,
-            BucketLookup buckets,
-            BlockPool blocks,
-            HttpSettings settings,
-            InstantSource clock,
-            MeterRegistry meters,
-            ClientAddressResolver clients,
-            ApplicationAvailability availability,
-            ObjectProvider<ReadinessCondition> checks,
-            List<AwsQueryApi> queryApis,
-            ObjectProvider<MinioAdminApi> minioAdminApi,
-            AccessLogs bucketLogs) {
-        BucketAddressing addressing = new BucketAddressing(settings.s3Domain());
-        S3RequestProcessor s3Processor = new S3RequestProcessor(
-                settings.regionName(),
-                forwardSignature,
-                authenticator,
-                dispatcher,
-                admission,
-                rateLimiter,
-                addressing,
-                buckets,
-                blocks,
-                clock);
-        BooleanSupplier stopping = () -> availability.getReadinessState() == ReadinessState.REFUSING_TRAFFIC;
-        SignedBodyReader bodies = new SignedBodyReader(authenticator, admission, rateLimiter, blocks);
-        AwsQueryRequestProcessor queryProcessor =
-                new AwsQueryRequestProcessor(queryApis, bodies, addressing, clock, stopping);
-        WebsiteRequestProcessor websiteProcessor = new WebsiteRequestProcessor(
-                new BucketAddressing(settings.websiteDomain()),
-                settings.regionName(),
-                forwardSignature,
-                dispatcher,
-                buckets,
-                admission,
-                blocks,
-                clock,
-                stopping);
-        HealthPage healthPage =
-                new HealthPage(addressing, checks.orderedStream().toList());
-        GatewayServlet servlet = new GatewayServlet(
-                s3Processor,
-                queryProcessor,
-                new MinioAdminRequestProcessor(minioAdminApi.getIfAvailable(), bodies, clock, stopping),
-                websiteProcessor,
-                healthPage,
-                new RequestIds(new SecureRandom()),
-                new RequestRecorder(meters, bucketLogs),
-                clients,
-                stopping,
-                admission);
+    BucketAddressing bucketAddressing(HttpSettings settings) {
+        return new BucketAddressing(settings.s3Domain());
+    }
+
+    @Bean
+    BooleanSupplier stopping(ApplicationAvailability availability) {
+        return () -> availability.getReadinessState() == ReadinessState.REFUSING_TRAFFIC;
+    }
+
+    @Bean
+    ServletRegistrationBean<GatewayServlet> s3Servlet(GatewayServlet servlet) {
         ServletRegistrationBean<GatewayServlet> registration = new ServletRegistrationBean<>(servlet, "/*");
         registration.setName("s3");
         registration.setLoadOnStartup(1);

@@ -6,11 +6,13 @@ import java.util.Optional;
 import org.apache.catalina.connector.Connector;
 import org.apache.tomcat.util.threads.VirtualThreadExecutor;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /**
  * A second Tomcat connector without TLS on a loopback port. The shared port relays HTTP to it if the S3 port uses TLS,
  * because the shared port has already decrypted the connection.
  */
+@Component
 public final class LoopbackConnector {
     private @Nullable Connector connector;
 

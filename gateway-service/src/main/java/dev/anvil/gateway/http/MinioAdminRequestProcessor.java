@@ -11,8 +11,10 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Processes requests to MinIO's administration API on the port of S3. */
+@Component
 final class MinioAdminRequestProcessor {
     private static final String PREFIX = "/minio/";
 

@@ -3,8 +3,10 @@ package dev.anvil.gateway.http;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.random.RandomGenerator;
+import org.springframework.stereotype.Component;
 
 /** Generates the ids that identify requests in logs, and the id of this gateway. */
+@Component
 final class RequestIds {
     private final RandomGenerator random;
     private final String hostId;

@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /**
  * Writes the access log of the gateway, the access logs of buckets, and metrics. Query parameters are omitted in the
  * former, because they may contain valid signatures.
  */
+@Component
 final class RequestRecorder {
     /** Only a few, because there is one time series per histogram bucket, operation and outcome. */
     private static final Duration[] HISTOGRAM_BUCKETS = Stream.of(1, 5, 10, 25, 50, 100, 250, 500, 1_000, 5_000, 30_000)

@@ -29,8 +29,10 @@ import dev.anvil.signature.SignedRequest;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Authenticates a request, determines its operation and calls its handler. */
+@Component
 final class S3RequestProcessor {
     private final RegionName region;
     private final ForwardSignature forwardSignature;

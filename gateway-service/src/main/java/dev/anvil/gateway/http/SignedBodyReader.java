@@ -12,11 +12,13 @@ import dev.anvil.signature.Authenticator;
 import dev.anvil.signature.PayloadVerification;
 import dev.anvil.signature.SignedRequest;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /**
  * Reads the requests of APIs other than S3, and authenticates their callers. The signature covers the hash of the body,
  * so the body is read before the caller is known. Until then the request counts as anonymous.
  */
+@Component
 final class SignedBodyReader {
     /** The largest values are policies and identity tokens. */
     static final int MAX_BYTES = 64 * 1024;

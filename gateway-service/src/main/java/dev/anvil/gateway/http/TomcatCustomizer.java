@@ -15,11 +15,13 @@ import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.core.Ordered;
+import org.springframework.stereotype.Component;
 
 /**
  * Configures Tomcat for S3: keys are passed on unchanged, errors are sent before the body is read, and buffers are
  * large.
  */
+@Component
 final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
     private static final String PASS_THROUGH = "passthrough";
     private static final String RELAXED_CHARACTERS = "\"<>[\\]^`{|}";
@@ -36,14 +38,14 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
     private final List<Connector> connectors = new CopyOnWriteArrayList<>();
 
     TomcatCustomizer(
-            InetAddress address,
-            int port,
+            ListenAddresses addresses,
+            HttpSettings settings,
             ClientConnectionSettings connectionSettings,
             SslBundles bundles,
             LoopbackConnector loopbackConnector,
             MemoryBudget memory) {
-        this.address = address;
-        this.port = port;
+        this.address = addresses.s3();
+        this.port = settings.s3Listen().port();
         this.connectionSettings = connectionSettings;
         this.bundles = bundles;
         this.loopbackConnector = loopbackConnector;

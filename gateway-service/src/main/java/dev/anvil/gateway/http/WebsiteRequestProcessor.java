@@ -22,11 +22,13 @@ import dev.anvil.signature.PayloadVerification;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
+import org.springframework.stereotype.Component;
 
 /**
  * Processes requests to the websites of buckets, which have a domain of their own. All of them are anonymous:
  * signatures, query parameters and headers of S3 have no effect.
  */
+@Component
 final class WebsiteRequestProcessor {
     private final BucketAddressing addressing;
     private final RegionName region;
@@ -39,7 +41,7 @@ final class WebsiteRequestProcessor {
     private final BooleanSupplier stopping;
 
     WebsiteRequestProcessor(
-            BucketAddressing addressing,
+            HttpSettings settings,
             RegionName region,
             ForwardSignature forwardSignature,
             Dispatcher dispatcher,
@@ -48,7 +50,7 @@ final class WebsiteRequestProcessor {
             BlockPool blocks,
             InstantSource clock,
             BooleanSupplier stopping) {
-        this.addressing = addressing;
+        this.addressing = new BucketAddressing(settings.websiteDomain());
         this.region = region;
         this.forwardSignature = forwardSignature;
         this.handler = new WebsiteHandler(buckets, dispatcher);

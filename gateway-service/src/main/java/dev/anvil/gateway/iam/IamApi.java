@@ -14,8 +14,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.springframework.stereotype.Component;
 
 /** The actions of IAM. */
+@Component
 final class IamApi implements AwsQueryApi {
     private static final Map<String, IamResourceType> RESOURCE_TYPES = new HashMap<>();
 

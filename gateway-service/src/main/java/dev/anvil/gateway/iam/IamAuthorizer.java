@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /**
  * Decides whether a caller may execute an action of IAM. The policies of the caller must allow it, as in AWS. In
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  * changed identities have, and all that the policies in the request grant. This prevents the escalations that are
  * possible in AWS with permissions such as {@code iam:PutUserPolicy} or {@code iam:CreateAccessKey}.
  */
+@Component
 final class IamAuthorizer {
     private static final String TRUST_POLICY = "AssumeRolePolicyDocument";
     private static final String POLICY_DOCUMENT = "PolicyDocument";

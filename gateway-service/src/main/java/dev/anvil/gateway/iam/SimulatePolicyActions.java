@@ -32,11 +32,13 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /**
  * The actions SimulatePrincipalPolicy and SimulateCustomPolicy, which explain decisions. In contrast to AWS,
  * SimulatePrincipalPolicy includes the policies of the account's buckets, because they also apply to requests.
  */
+@Component
 final class SimulatePolicyActions {
     static final Set<String> ACTIONS = Set.of("SimulatePrincipalPolicy", "SimulateCustomPolicy");
 

@@ -1,11 +1,7 @@
 package dev.anvil.gateway.minio;
 
 import dev.anvil.gateway.auth.CredentialDirectory;
-import dev.anvil.gateway.catalogue.BucketCatalogue;
-import dev.anvil.gateway.catalogue.UsageSource;
 import dev.anvil.gateway.query.AwsQueryApi;
-import dev.anvil.model.RegionName;
-import dev.anvil.runtime.membership.MembershipLink;
 import java.security.SecureRandom;
 import java.time.Duration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -19,17 +15,8 @@ class MinioAdminConfiguration {
     /** Not every gateway should let clients administer the installation, so it must be enabled explicitly. */
     @Bean
     @ConditionalOnBooleanProperty("anvil.gateway.api.admin")
-    MinioAdminApi minioAdminApi(
-            AwsQueryApi iamApi,
-            CredentialDirectory credentials,
-            MembershipLink membership,
-            BucketCatalogue buckets,
-            UsageSource usage,
-            RegionName region) {
+    MinioAdminApi minioAdminApi(AwsQueryApi iamApi, CredentialDirectory credentials, ServerInformation servers) {
         return new MinioAdminOperations(
-                iamApi,
-                credentials,
-                new PayloadCipher(new SecureRandom(), MAX_WAIT_FOR_KEY),
-                new ServerInformation(membership::current, buckets, usage, region));
+                iamApi, credentials, new PayloadCipher(new SecureRandom(), MAX_WAIT_FOR_KEY), servers);
     }
 }

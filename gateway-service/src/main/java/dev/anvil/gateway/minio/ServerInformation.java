@@ -16,8 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
 
 /** The answer to {@code mc admin info}: the storage nodes with their drives, and what the caller's account stores. */
+@Component
 final class ServerInformation {
     private static final int BUCKETS_PER_PAGE = 10_000;
 

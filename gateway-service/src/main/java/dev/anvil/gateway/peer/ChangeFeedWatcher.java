@@ -7,6 +7,7 @@ import dev.anvil.metadata.v1.ChangeFeedGrpc.ChangeFeedStub;
 import dev.anvil.metadata.v1.WatchChangesRequest;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
+import dev.anvil.runtime.background.BackgroundTask;
 import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
@@ -15,11 +16,14 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
 
 /**
  * Invalidates the caches when the global catalogue changes. After an interruption of the change feed everything may
  * have changed.
  */
+@Component
 final class ChangeFeedWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeFeedWatcher.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
@@ -80,5 +84,10 @@ final class ChangeFeedWatcher {
         public void onCompleted() {
             ended.countDown();
         }
+    }
+
+    @Bean
+    BackgroundTask changeFeed() {
+        return new BackgroundTask("change-feed", this::watch);
     }
 }

@@ -9,8 +9,10 @@ import dev.anvil.metadata.v1.LookUpIdentityProviderRequest;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Looks up OpenID Connect providers through the metadata service. */
+@Component
 final class GrpcAccountOidcProviderSource implements AccountOidcProviderSource {
     private final IdentityCatalogueBlockingStub stub;
 

@@ -12,7 +12,9 @@ import io.grpc.Channel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.springframework.stereotype.Component;
 
+@Component
 final class GrpcBlobPins implements BlobPins {
     private final BlobCatalogueBlockingStub stub;
 

@@ -6,6 +6,7 @@ import dev.anvil.metadata.v1.CatalogueHealthGrpc.CatalogueHealthBlockingStub;
 import dev.anvil.metadata.v1.CheckDatabasesRequest;
 import dev.anvil.metadata.v1.CheckDatabasesResponse;
 import dev.anvil.metadata.v1.DatabaseState;
+import dev.anvil.runtime.background.BackgroundTask;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -13,11 +14,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
 
 /**
  * Periodically checks through the metadata service whether its databases are available. Checks more often while one is
  * not, so that the gateway becomes ready soon after a start or an outage.
  */
+@Component
 final class GrpcCatalogueAvailability implements CatalogueAvailability {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration OUTAGE_CHECK_INTERVAL = Duration.ofMillis(250);
@@ -74,5 +78,10 @@ final class GrpcCatalogueAvailability implements CatalogueAvailability {
                     : Optional.of("metadata-service is not reachable: "
                             + e.getStatus().getCode());
         }
+    }
+
+    @Bean
+    BackgroundTask catalogueAvailabilityCheck() {
+        return new BackgroundTask("catalogue-availability", this::check);
     }
 }

@@ -11,7 +11,9 @@ import dev.anvil.metadata.v1.ReportEventRequest;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.util.List;
+import org.springframework.stereotype.Component;
 
+@Component
 final class GrpcEventQueue implements EventQueue {
     private final EventQueueBlockingStub stub;
 

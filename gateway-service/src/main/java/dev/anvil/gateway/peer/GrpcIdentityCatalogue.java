@@ -16,8 +16,10 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
 
 /** Executes actions of IAM in the metadata service. */
+@Component
 final class GrpcIdentityCatalogue implements IdentityCatalogue {
     private final IdentityCatalogueBlockingStub stub;
 

@@ -15,12 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
 
 /**
  * Caches the endpoints of regions, which the metadata service provides. While the service is not available, the last
  * known endpoints are used, because cached buckets of other regions remain usable as well. Callers wait for a refresh
  * only if no endpoint is known.
  */
+@Component
 final class GrpcRegionDirectory implements RegionDirectory {
     static final Duration REFRESH_INTERVAL = Duration.ofSeconds(30);
     static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);

@@ -21,7 +21,9 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
+@Component
 final class GrpcReplicationQueue implements ReplicationQueue {
     private final ReplicationCatalogueBlockingStub stub;
 

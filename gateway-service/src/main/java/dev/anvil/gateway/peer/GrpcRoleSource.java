@@ -10,8 +10,10 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Looks up roles through the metadata service. */
+@Component
 final class GrpcRoleSource implements RoleSource {
     private final IdentityCatalogueBlockingStub stub;
 

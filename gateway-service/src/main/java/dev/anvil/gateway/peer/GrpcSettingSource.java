@@ -11,7 +11,9 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
+import org.springframework.stereotype.Component;
 
+@Component
 final class GrpcSettingSource implements SettingSource {
     private final SettingCatalogueBlockingStub stub;
 

@@ -7,6 +7,7 @@ import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc.BlobCatalogueBlockingStub;
 import dev.anvil.metadata.v1.NoteDamageRequest;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
 import java.time.Duration;
@@ -14,11 +15,14 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
 
 /**
  * Reports damaged shards that readers have found to the catalogue. Readers never wait for this: if the queue is full,
  * reports are dropped, because the next reader or the scrub will find the same damage again.
  */
+@Component
 final class GrpcShardDamageReporter implements DamageListener {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcShardDamageReporter.class);
     private static final int MAX_QUEUED = 1000;
@@ -56,5 +60,10 @@ final class GrpcShardDamageReporter implements DamageListener {
         } catch (ServiceFailure e) {
             LOG.warn("Cannot report damage: {}: {}", damage, e.message());
         }
+    }
+
+    @Bean
+    BackgroundTask shardDamageReports() {
+        return new BackgroundTask("shard-damage-reports", this::sendNextReport);
     }
 }

@@ -9,8 +9,10 @@ import dev.anvil.metadata.v1.TenantCatalogueGrpc.TenantCatalogueBlockingStub;
 import io.grpc.Channel;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Looks up tenants through the metadata service. */
+@Component
 final class GrpcTenantSource implements TenantSource {
     private final TenantCatalogueBlockingStub stub;
 

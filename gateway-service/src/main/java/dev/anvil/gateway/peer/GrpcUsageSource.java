@@ -10,8 +10,10 @@ import dev.anvil.metadata.v1.UsageCatalogueGrpc.UsageCatalogueBlockingStub;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import io.grpc.Channel;
+import org.springframework.stereotype.Component;
 
 /** Reads the usage from the metadata service. */
+@Component
 final class GrpcUsageSource implements UsageSource {
     private final UsageCatalogueBlockingStub stub;
 

@@ -11,8 +11,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /** Sums up the existing meters of all requests since the start of the gateway. */
+@Component
 final class MicrometerTrafficReader {
     /** The upper limits of the buckets in {@link TrafficSample#getDurationsList()}. */
     private static final long[] LIMITS_MILLIS = {1, 5, 10, 25, 50, 100, 250, 500, 1_000, 5_000, 30_000};

@@ -6,6 +6,7 @@ import dev.anvil.metadata.v1.ReportTrafficRequest;
 import dev.anvil.metadata.v1.ReportTrafficResponse;
 import dev.anvil.metadata.v1.TrafficSample;
 import dev.anvil.model.NodeId;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeState;
@@ -20,11 +21,14 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
 
 /**
  * Reports the traffic of this gateway every ten seconds, for the charts of the administration API. While the catalogue
  * is unavailable, the samples of the last hour are kept in memory.
  */
+@Component
 final class TrafficReporter {
     private static final Logger LOG = LoggerFactory.getLogger(TrafficReporter.class);
     static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -79,5 +83,13 @@ final class TrafficReporter {
     /** All gateways take their samples at the same times, so that the samples can be added. */
     Duration untilNextSample() {
         return Duration.ofMillis(INTERVAL.toMillis() - Math.floorMod(clock.millis(), INTERVAL.toMillis()));
+    }
+
+    @Bean
+    BackgroundTask trafficReports() {
+        return new BackgroundTask("traffic-reports", () -> {
+            report();
+            return untilNextSample();
+        });
     }
 }

@@ -14,8 +14,10 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
 
 /** Refuses requests that would exceed a quota. The usage is queried only if a quota is set. */
+@Component
 public final class QuotaGuard {
     private static final Duration MAX_AGE = Duration.ofSeconds(1);
     private static final int MAX_ENTRIES = 5_000;

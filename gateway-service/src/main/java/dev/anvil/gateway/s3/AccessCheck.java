@@ -20,11 +20,13 @@ import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.TimeSlice;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /**
  * Authorizes requests with the {@link Authorizer}: first before the handler is called, and again by the handler if the
  * decision depends on the object. Reading an object therefore needs only one look-up.
  */
+@Component
 public final class AccessCheck {
     private static final RequiredPermission LIST_BUCKET = new RequiredPermission(
             AppPolicyAction.OBJECT_LIST, "s3:ListBucket", RequiredAclPermission.BUCKET_READ, false);

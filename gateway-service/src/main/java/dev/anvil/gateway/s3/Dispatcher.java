@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.springframework.stereotype.Component;
 
 /** Looks up the bucket of a request, authorizes the caller and calls the handler. The body is not read before that. */
+@Component
 public final class Dispatcher {
     private final HandlerTable handlers;
     private final BucketLookup buckets;

@@ -4,8 +4,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Maps operations to handlers. Two handlers for the same operation prevent the start. */
+@Component
 public final class HandlerTable {
     private final Map<S3Operation, S3OperationHandler> handlers = new EnumMap<>(S3Operation.class);
 

@@ -6,11 +6,13 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.function.Function;
+import org.springframework.stereotype.Component;
 
 /**
  * Calls the catalogue for the contents of a bucket. A bucket that was deleted and created again has another id; if the
  * cached id is outdated, the call is repeated with the new one.
  */
+@Component
 public final class StaleBucketRetry {
     private final BucketLookup buckets;
 

@@ -9,8 +9,10 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.random.RandomGenerator;
+import org.springframework.stereotype.Component;
 
 /** Creates temporary credentials. */
+@Component
 final class CredentialIssuer {
     private static final String BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     private static final int ID_CHARACTERS = 16;

@@ -26,8 +26,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /** Starts sessions of roles for callers that the trust policy of the role accepts. */
+@Component
 final class RoleSessionIssuer {
     private static final Logger LOG = LoggerFactory.getLogger(RoleSessionIssuer.class);
 

@@ -23,8 +23,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.springframework.stereotype.Component;
 
 /** The actions of STS. */
+@Component
 final class StsApi implements AwsQueryApi {
     private static final String WITH_WEB_IDENTITY = "AssumeRoleWithWebIdentity";
     /** An action of MinIO, whose clients also omit the role and the name of the session. */

@@ -4,16 +4,9 @@ import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.CredentialDirectory;
 import dev.anvil.gateway.auth.RoleDirectory;
 import dev.anvil.gateway.auth.SessionTokens;
-import dev.anvil.gateway.catalogue.IdentityCatalogue;
-import dev.anvil.gateway.catalogue.RoleSource;
-import dev.anvil.gateway.identityprovider.SignInMethods;
-import dev.anvil.gateway.identityprovider.SignInRoleResolver;
-import dev.anvil.gateway.identityprovider.WebIdentityVerifier;
-import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
-import java.security.SecureRandom;
 import java.time.InstantSource;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -30,23 +23,5 @@ class StsConfiguration {
     @Bean
     AccessKeyResolver accessKeys(CredentialDirectory credentials, RoleDirectory roles, SessionTokens tokens) {
         return new AccessKeyResolver(credentials, roles, tokens, S3Operation.appPolicyTranslator());
-    }
-
-    @Bean
-    AwsQueryApi stsApi(
-            SessionTokens tokens,
-            RoleSource roles,
-            IdentityCatalogue catalogue,
-            WebIdentityVerifier webIdentities,
-            SignInRoleResolver signInRoles,
-            SignInMethods signInMethods,
-            InstantSource clock) {
-        CredentialIssuer credentials = new CredentialIssuer(tokens, new SecureRandom(), clock);
-        return new StsApi(
-                new RoleSessionIssuer(roles, catalogue, credentials),
-                credentials,
-                webIdentities,
-                signInRoles,
-                signInMethods);
     }
 }

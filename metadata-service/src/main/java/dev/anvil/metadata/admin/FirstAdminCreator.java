@@ -3,6 +3,7 @@ package dev.anvil.metadata.admin;
 import dev.anvil.metadata.app.AppName;
 import dev.anvil.metadata.app.Apps;
 import dev.anvil.metadata.app.NewApp;
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
 import dev.anvil.metadata.tenant.TenantName;
@@ -15,10 +16,15 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.stereotype.Component;
 
 /**
  * Creates the tenant {@code default} and its app {@code admin} once, even if several services start at the same time.
  */
+@Component
+@ConditionalOnGlobalDatabase
+@EnableConfigurationProperties(FirstAdminSettings.class)
 final class FirstAdminCreator {
     private static final Logger LOG = LoggerFactory.getLogger(FirstAdminCreator.class);
     private static final TenantName TENANT = new TenantName("default");
@@ -27,12 +33,15 @@ final class FirstAdminCreator {
     private final Tenants tenants;
     private final Apps apps;
 
-    FirstAdminCreator(Tenants tenants, Apps apps) {
+    FirstAdminCreator(FirstAdminSettings settings, Tenants tenants, Apps apps) {
         this.tenants = tenants;
         this.apps = apps;
+        if (settings.isSet()) {
+            ensureExists(settings.id(), settings.secret());
+        }
     }
 
-    void ensureExists(ClientId id, ClientSecret secret) {
+    private void ensureExists(ClientId id, ClientSecret secret) {
         createIfMissing(() -> tenants.create(TENANT, "", ""));
         boolean created = createIfMissing(() -> apps.create(new NewApp(
                 TENANT,

@@ -1,6 +1,9 @@
 package dev.anvil.metadata.audit;
 
 import dev.anvil.metadata.Page;
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
+import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import java.sql.ResultSet;
@@ -12,8 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
+@Component
+@ConditionalOnGlobalDatabase
 public final class AuditLog {
     public static final int MAX_PAGE = 1_000;
     private static final int MAX_DETAIL_CHARACTERS = 2_000;
@@ -21,12 +27,10 @@ public final class AuditLog {
 
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;
-    private final Supplier<String> actor;
 
-    AuditLog(JdbcClient jdbc, TransactionTemplate transactions, Supplier<String> actor) {
+    AuditLog(@Global JdbcClient jdbc, @Global TransactionTemplate transactions) {
         this.jdbc = jdbc;
         this.transactions = transactions;
-        this.actor = actor;
     }
 
     /** Executes a change and records it in the same transaction. Transactions that the change starts join this one. */
@@ -48,7 +52,7 @@ public final class AuditLog {
      * change says that its result is unknown.
      */
     public <T> T attempt(String action, String subject, String detail, Supplier<T> change) {
-        long entryId = insert(actor.get(), action, subject, detail + " (result unknown)");
+        long entryId = insert(AuditActorContext.current(), action, subject, detail + " (result unknown)");
         T result;
         try {
             result = change.get();
@@ -77,7 +81,7 @@ public final class AuditLog {
 
     /** Records a change that was completed in several steps. */
     public void addEntry(String action, String subject, String detail) {
-        addEntryAs(actor.get(), action, subject, detail);
+        addEntryAs(AuditActorContext.current(), action, subject, detail);
     }
 
     /** Records a change by a caller that is not the actor of the current gRPC call, such as a user in IAM. */

@@ -1,6 +1,8 @@
 package dev.anvil.metadata.bucket;
 
 import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.Quota;
@@ -16,8 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** The table of buckets. Settings are selected as two arrays, which avoids parsing JSON. */
+@Component
+@ConditionalOnGlobalDatabase
 final class BucketRows {
     private static final String WITHOUT_SETTINGS = """
             select bucket.bucket_id, bucket.name, bucket.tenant_id, tenant.canonical_id, tenant.display_name, bucket.region,
@@ -38,7 +43,7 @@ final class BucketRows {
 
     private final JdbcClient jdbc;
 
-    BucketRows(JdbcClient jdbc) {
+    BucketRows(@Global JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 

@@ -6,6 +6,8 @@ import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.change.ChangeNotifier;
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.tenant.QuotaChange;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -27,6 +30,8 @@ import org.springframework.transaction.support.TransactionTemplate;
  * and stops after it. An interrupted change therefore keeps more versions than necessary, until the setting is put
  * again or {@link BucketComparison} corrects it.
  */
+@Component
+@ConditionalOnGlobalDatabase
 public final class Buckets {
     public static final int MAX_PAGE = 10_000;
     static final int MAX_BUCKETS_PER_TENANT = 10_000;
@@ -40,7 +45,7 @@ public final class Buckets {
     Buckets(
             BucketRows rows,
             LocalRegion localRegion,
-            TransactionTemplate transactions,
+            @Global TransactionTemplate transactions,
             ChangeNotifier notifier,
             InstantSource clock) {
         this.rows = rows;

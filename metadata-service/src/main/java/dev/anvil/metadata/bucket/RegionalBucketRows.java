@@ -1,22 +1,27 @@
 package dev.anvil.metadata.bucket;
 
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.metadata.blob.ShardAgeSettings;
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Buckets in the regional database. Changes wait for running commits, and later commits see them. */
+@Component
+@ConditionalOnRegionalDatabase
 public final class RegionalBucketRows implements RegionalBuckets {
     private static final int PARTS_PER_TRANSACTION = 10_000;
 
     private final RegionalDatabase database;
     private final Duration reclaimDelay;
 
-    public RegionalBucketRows(RegionalDatabase database, Duration reclaimDelay) {
+    public RegionalBucketRows(RegionalDatabase database, ShardAgeSettings settings) {
         this.database = database;
-        this.reclaimDelay = reclaimDelay;
+        this.reclaimDelay = settings.reclaimDelay();
     }
 
     @Override

@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.stereotype.Component;
 
 /**
  * Reports UP while the database that objects depend on is reachable. The state of the other database is only a detail
  * of the report.
- */
+ * The readiness group in the YAML of the service refers to it by name. */
+@Component
 final class CatalogueHealthIndicator implements HealthIndicator {
     private final DatabaseHealth databases;
     private final DatabaseSpace space;

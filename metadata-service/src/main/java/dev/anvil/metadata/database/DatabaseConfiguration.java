@@ -10,7 +10,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -47,11 +46,5 @@ class DatabaseConfiguration {
     @Bean
     MeterBinder databaseSpaceMeters(DatabaseSpace space, DatabaseSettings settings) {
         return new DatabaseSpaceMeters(space, Path.of(settings.folder()));
-    }
-
-    /** The readiness group in the service's YAML refers to this indicator by name. */
-    @Bean
-    HealthIndicator catalogueHealthIndicator(DatabaseHealth databases, DatabaseSpace space) {
-        return new CatalogueHealthIndicator(databases, space);
     }
 }

@@ -2,6 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.identity.AccessKeys;
 import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
@@ -20,9 +22,12 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** Actions for access keys. Without a user name they refer to the calling user. */
-final class AccessKeyActions {
+@Component
+@ConditionalOnGlobalDatabase
+final class AccessKeyActions implements IamActionFamily {
     private final IdentityActionSupport identities;
     private final IdentityRows rows;
     private final AccessKeys keys;
@@ -37,7 +42,7 @@ final class AccessKeyActions {
             IdentityRows rows,
             AccessKeys keys,
             LastAdministratorGuard administratorGuard,
-            JdbcClient jdbc,
+            @Global JdbcClient jdbc,
             IdentityChangeNotifier changes,
             RegionName region,
             InstantSource clock) {
@@ -51,7 +56,8 @@ final class AccessKeyActions {
         this.clock = clock;
     }
 
-    Map<String, IamActionHandler> actions() {
+    @Override
+    public Map<String, IamActionHandler> actions() {
         return Map.ofEntries(
                 entry("CreateAccessKey", this::create),
                 entry("ListAccessKeys", this::list),

@@ -2,6 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.metadata.identity.IdentityRows;
@@ -11,9 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** Actions for the account as a whole. */
-final class AccountActions {
+@Component
+@ConditionalOnGlobalDatabase
+final class AccountActions implements IamActionFamily {
     private static final Pattern ALIAS = Pattern.compile("[a-z0-9]([a-z0-9]|-(?!-)){1,61}[a-z0-9]");
 
     /** Each item takes several queries, so a page has few of them. */
@@ -36,7 +41,7 @@ final class AccountActions {
             ManagedPolicyRows managedPolicyRows,
             ManagedPolicyActions managedPolicyActions,
             OidcProviderRows providers,
-            JdbcClient jdbc) {
+            @Global JdbcClient jdbc) {
         this.identities = identities;
         this.rows = rows;
         this.attributes = attributes;
@@ -47,7 +52,8 @@ final class AccountActions {
         this.jdbc = jdbc;
     }
 
-    Map<String, IamActionHandler> actions() {
+    @Override
+    public Map<String, IamActionHandler> actions() {
         return Map.ofEntries(
                 entry("GetAccountSummary", this::summary),
                 entry("GetAccountAuthorizationDetails", this::details),

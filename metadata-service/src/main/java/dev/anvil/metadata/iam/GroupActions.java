@@ -2,6 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
@@ -10,9 +12,12 @@ import dev.anvil.model.IamErrorCode;
 import java.time.InstantSource;
 import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** Actions for groups and their members. */
-final class GroupActions {
+@Component
+@ConditionalOnGlobalDatabase
+final class GroupActions implements IamActionFamily {
     private final IdentityActionSupport identities;
     private final IdentityRows rows;
     private final JdbcClient jdbc;
@@ -22,7 +27,7 @@ final class GroupActions {
     GroupActions(
             IdentityActionSupport identities,
             IdentityRows rows,
-            JdbcClient jdbc,
+            @Global JdbcClient jdbc,
             IdentityChangeNotifier changes,
             InstantSource clock) {
         this.identities = identities;
@@ -32,7 +37,8 @@ final class GroupActions {
         this.clock = clock;
     }
 
-    Map<String, IamActionHandler> actions() {
+    @Override
+    public Map<String, IamActionHandler> actions() {
         return Map.ofEntries(
                 entry("CreateGroup", this::create),
                 entry("GetGroup", this::get),

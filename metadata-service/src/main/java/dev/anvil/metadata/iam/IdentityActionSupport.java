@@ -1,5 +1,7 @@
 package dev.anvil.metadata.iam;
 
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
@@ -11,8 +13,11 @@ import java.util.Optional;
 import java.util.UUID;
 import org.springframework.data.jdbc.core.JdbcAggregateOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** Shared code of the actions for users, groups and roles. */
+@Component
+@ConditionalOnGlobalDatabase
 final class IdentityActionSupport {
     private final IdentityRows rows;
     private final JdbcAggregateOperations aggregates;
@@ -20,7 +25,10 @@ final class IdentityActionSupport {
     private final IdentityChangeNotifier changes;
 
     IdentityActionSupport(
-            IdentityRows rows, JdbcAggregateOperations aggregates, JdbcClient jdbc, IdentityChangeNotifier changes) {
+            IdentityRows rows,
+            JdbcAggregateOperations aggregates,
+            @Global JdbcClient jdbc,
+            IdentityChangeNotifier changes) {
         this.rows = rows;
         this.aggregates = aggregates;
         this.jdbc = jdbc;

@@ -2,15 +2,20 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** Actions for the tags and permissions boundaries of users and roles. */
-final class IdentityAttributeActions {
+@Component
+@ConditionalOnGlobalDatabase
+final class IdentityAttributeActions implements IamActionFamily {
     private final IdentityActionSupport identities;
     private final ManagedPolicyLookup policies;
     private final JdbcClient jdbc;
@@ -20,7 +25,7 @@ final class IdentityAttributeActions {
     IdentityAttributeActions(
             IdentityActionSupport identities,
             ManagedPolicyLookup policies,
-            JdbcClient jdbc,
+            @Global JdbcClient jdbc,
             IdentityChangeNotifier changes) {
         this.identities = identities;
         this.policies = policies;
@@ -29,7 +34,8 @@ final class IdentityAttributeActions {
         this.tags = new IamTagRows(jdbc, "identity_tag", "identity_id");
     }
 
-    Map<String, IamActionHandler> actions() {
+    @Override
+    public Map<String, IamActionHandler> actions() {
         return Map.ofEntries(
                 entry("TagUser", (call, _) -> tag(call, IdentityKind.USER)),
                 entry("TagRole", (call, _) -> tag(call, IdentityKind.ROLE)),

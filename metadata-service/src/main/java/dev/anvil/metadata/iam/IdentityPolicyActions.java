@@ -5,6 +5,8 @@ import static dev.anvil.metadata.identity.IdentityKind.ROLE;
 import static dev.anvil.metadata.identity.IdentityKind.USER;
 import static java.util.Map.entry;
 
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
@@ -14,9 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** Actions for the inline and attached policies of users, groups and roles. */
-final class IdentityPolicyActions {
+@Component
+@ConditionalOnGlobalDatabase
+final class IdentityPolicyActions implements IamActionFamily {
     private final IdentityActionSupport identities;
     private final ManagedPolicyLookup policies;
     private final JdbcClient jdbc;
@@ -25,7 +30,7 @@ final class IdentityPolicyActions {
     IdentityPolicyActions(
             IdentityActionSupport identities,
             ManagedPolicyLookup policies,
-            JdbcClient jdbc,
+            @Global JdbcClient jdbc,
             IdentityChangeNotifier changes) {
         this.identities = identities;
         this.policies = policies;
@@ -33,7 +38,8 @@ final class IdentityPolicyActions {
         this.changes = changes;
     }
 
-    Map<String, IamActionHandler> actions() {
+    @Override
+    public Map<String, IamActionHandler> actions() {
         return Map.ofEntries(
                 entry("PutUserPolicy", (call, _) -> put(call, USER)),
                 entry("PutGroupPolicy", (call, _) -> put(call, GROUP)),

@@ -2,6 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.identity.IamUniqueIdGenerator;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
@@ -20,9 +22,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.data.jdbc.core.JdbcAggregateOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** Actions for managed policies and their versions. */
-final class ManagedPolicyActions {
+@Component
+@ConditionalOnGlobalDatabase
+final class ManagedPolicyActions implements IamActionFamily {
     private final ManagedPolicyLookup policies;
     private final ManagedPolicyRows rows;
     private final JdbcAggregateOperations aggregates;
@@ -35,7 +40,7 @@ final class ManagedPolicyActions {
             ManagedPolicyLookup policies,
             ManagedPolicyRows rows,
             JdbcAggregateOperations aggregates,
-            JdbcClient jdbc,
+            @Global JdbcClient jdbc,
             IdentityChangeNotifier changes,
             InstantSource clock) {
         this.policies = policies;
@@ -47,7 +52,8 @@ final class ManagedPolicyActions {
         this.tags = new IamTagRows(jdbc, "policy_tag", "arn");
     }
 
-    Map<String, IamActionHandler> actions() {
+    @Override
+    public Map<String, IamActionHandler> actions() {
         return Map.ofEntries(
                 entry("CreatePolicy", this::create),
                 entry("GetPolicy", (call, result) -> write(call, result, policies.require(call, "PolicyArn"))),

@@ -2,6 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.identity.AccessKeys;
 import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
@@ -21,12 +23,15 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /**
  * What MinIO's administration API can do and that of IAM cannot. Clients of IAM cannot call these actions; the gateway
  * calls them for administrators of the installation.
  */
-final class MinioActions {
+@Component
+@ConditionalOnGlobalDatabase
+final class MinioActions implements IamActionFamily {
     private static final int MAX_TEXT = 256;
 
     private final IdentityActionSupport identities;
@@ -40,7 +45,7 @@ final class MinioActions {
             IdentityActionSupport identities,
             AccessKeys keys,
             LastAdministratorGuard administratorGuard,
-            JdbcClient jdbc,
+            @Global JdbcClient jdbc,
             IdentityChangeNotifier changes,
             InstantSource clock) {
         this.identities = identities;
@@ -51,7 +56,8 @@ final class MinioActions {
         this.clock = clock;
     }
 
-    Map<String, IamActionHandler> actions() {
+    @Override
+    public Map<String, IamActionHandler> actions() {
         return Map.ofEntries(
                 entry("ImportAccessKey", this::importKey),
                 entry("ListAccountAccessKeys", this::listKeys),

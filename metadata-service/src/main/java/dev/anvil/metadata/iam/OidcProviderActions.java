@@ -2,6 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.model.IamErrorCode;
 import java.time.InstantSource;
 import java.util.List;
@@ -10,9 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.data.jdbc.core.JdbcAggregateOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** Actions for OpenID Connect providers. */
-final class OidcProviderActions {
+@Component
+@ConditionalOnGlobalDatabase
+final class OidcProviderActions implements IamActionFamily {
     private static final Pattern URL = Pattern.compile("https?://[A-Za-z0-9._~:/%+-]{1,240}");
     private static final int MAX_CLIENT_IDS = 100;
     private static final int MAX_CLIENT_ID_LENGTH = 255;
@@ -25,14 +30,15 @@ final class OidcProviderActions {
     private final IamTagRows tags;
 
     OidcProviderActions(
-            OidcProviderRows rows, JdbcAggregateOperations aggregates, JdbcClient jdbc, InstantSource clock) {
+            OidcProviderRows rows, JdbcAggregateOperations aggregates, @Global JdbcClient jdbc, InstantSource clock) {
         this.rows = rows;
         this.aggregates = aggregates;
         this.clock = clock;
         this.tags = new IamTagRows(jdbc, "provider_tag", "arn");
     }
 
-    Map<String, IamActionHandler> actions() {
+    @Override
+    public Map<String, IamActionHandler> actions() {
         return Map.ofEntries(
                 entry("CreateOpenIDConnectProvider", this::create),
                 entry("GetOpenIDConnectProvider", this::get),

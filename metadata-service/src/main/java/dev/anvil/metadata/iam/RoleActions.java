@@ -2,6 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
@@ -10,9 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** Actions for roles. */
-final class RoleActions {
+@Component
+@ConditionalOnGlobalDatabase
+final class RoleActions implements IamActionFamily {
     private static final int MAX_NAME = 64;
     private static final int MIN_SESSION_SECONDS = 3_600;
     private static final int MAX_SESSION_SECONDS = 43_200;
@@ -26,7 +31,7 @@ final class RoleActions {
     RoleActions(
             IdentityActionSupport identities,
             IdentityAttributeActions attributes,
-            JdbcClient jdbc,
+            @Global JdbcClient jdbc,
             IdentityChangeNotifier changes,
             InstantSource clock) {
         this.identities = identities;
@@ -36,7 +41,8 @@ final class RoleActions {
         this.clock = clock;
     }
 
-    Map<String, IamActionHandler> actions() {
+    @Override
+    public Map<String, IamActionHandler> actions() {
         return Map.ofEntries(
                 entry("CreateRole", this::create),
                 entry("GetRole", (call, result) -> write(call, result, role(call))),

@@ -2,6 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.model.AdminRole;
@@ -10,9 +12,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** Actions for users. */
-final class UserActions {
+@Component
+@ConditionalOnGlobalDatabase
+final class UserActions implements IamActionFamily {
     private static final int MAX_NAME = 64;
 
     private final IdentityActionSupport identities;
@@ -23,7 +28,7 @@ final class UserActions {
     UserActions(
             IdentityActionSupport identities,
             IdentityAttributeActions attributes,
-            JdbcClient jdbc,
+            @Global JdbcClient jdbc,
             InstantSource clock) {
         this.identities = identities;
         this.attributes = attributes;
@@ -31,7 +36,8 @@ final class UserActions {
         this.clock = clock;
     }
 
-    Map<String, IamActionHandler> actions() {
+    @Override
+    public Map<String, IamActionHandler> actions() {
         return Map.ofEntries(
                 entry("CreateUser", this::create),
                 entry("GetUser", (call, result) -> write(call, result, identities.userOrCaller(call))),

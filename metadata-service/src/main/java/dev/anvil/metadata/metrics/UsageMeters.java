@@ -1,15 +1,23 @@
 package dev.anvil.metadata.metrics;
 
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.metadata.usage.ReportedUsageRows;
+import dev.anvil.runtime.background.BackgroundTask;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
 import java.util.List;
 import java.util.function.Function;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
 
 /** Gauges of the usage of tenants and buckets, from the last update. */
+@Component
+@ConditionalOnGlobalDatabase
+@EnableConfigurationProperties(UsageMetricsSettings.class)
 final class UsageMeters {
     /**
      * Only the tenants with the highest usage have a gauge; hundreds of thousands would overload monitoring systems.
@@ -75,5 +83,10 @@ final class UsageMeters {
                                 Row.of(tags.apply(owner), usageOf.apply(owner).objects()))
                         .toList(),
                 true);
+    }
+
+    @Bean
+    BackgroundTask usageMeterUpdates(UsageMetricsSettings settings) {
+        return BackgroundTask.every(settings.pause(), "usage-meters", this::update);
     }
 }

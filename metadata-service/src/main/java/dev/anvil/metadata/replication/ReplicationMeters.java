@@ -1,10 +1,16 @@
 package dev.anvil.metadata.replication;
 
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.runtime.background.BackgroundTask;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
 
 /** The delay of the replication, from the last update. */
+@Component
+@ConditionalOnRegionalDatabase
 final class ReplicationMeters {
     private final UnreplicatedVersions versions;
     private volatile Duration delay = Duration.ZERO;
@@ -19,5 +25,10 @@ final class ReplicationMeters {
 
     void update() {
         delay = versions.longestDelay();
+    }
+
+    @Bean
+    BackgroundTask replicationMeterUpdates() {
+        return BackgroundTask.every(Duration.ofSeconds(15), "replication-meters", this::update);
     }
 }

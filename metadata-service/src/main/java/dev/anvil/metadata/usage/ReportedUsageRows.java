@@ -1,5 +1,7 @@
 package dev.anvil.metadata.usage;
 
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.SequentialScanExecutor;
 import dev.anvil.model.BucketId;
 import java.util.List;
@@ -7,15 +9,18 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
 
 /** The usage of buckets that regions report to the global catalogue, a few seconds old. */
+@Component
+@ConditionalOnGlobalDatabase
 public final class ReportedUsageRows {
     private static final int PAGE_SIZE = 1_000;
 
     private final JdbcClient jdbc;
     private final SequentialScanExecutor sequentialScans;
 
-    public ReportedUsageRows(JdbcClient jdbc, SequentialScanExecutor sequentialScans) {
+    public ReportedUsageRows(@Global JdbcClient jdbc, @Global SequentialScanExecutor sequentialScans) {
         this.jdbc = jdbc;
         this.sequentialScans = sequentialScans;
     }

@@ -1,14 +1,10 @@
 package dev.anvil.storage.drive;
 
-import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
 import dev.anvil.runtime.membership.AnnouncementSource;
 import dev.anvil.runtime.setting.HostPort;
-import io.micrometer.core.instrument.binder.MeterBinder;
-import java.time.InstantSource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -17,33 +13,10 @@ import org.springframework.core.env.Environment;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(StorageSettings.class)
 class DriveConfiguration {
-    @Bean(destroyMethod = "close")
-    DriveOpener driveOpener(StorageSettings settings, InstantSource clock) {
-        return new DriveOpener(settings, clock);
-    }
 
     @Bean
     LocalDrives localDrives(DriveOpener opener) {
         return opener.openAll();
-    }
-
-    @Bean
-    BackgroundTask driveReopenerTask(LocalDrives drives, DriveOpener opener, InstantSource clock) {
-        DriveReopener reopener = new DriveReopener(drives, opener, clock);
-        return new BackgroundTask("drive-reopener", () -> {
-            reopener.reopenFailedDrives();
-            return DriveReopener.CHECK_INTERVAL;
-        });
-    }
-
-    @Bean
-    HealthIndicator drivesHealthIndicator(LocalDrives drives) {
-        return new DrivesHealth(drives);
-    }
-
-    @Bean
-    MeterBinder driveMeters(LocalDrives drives) {
-        return new DriveMeters(drives);
     }
 
     /** The service also works without membership, for clients that know its address. */

@@ -7,8 +7,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /** Publishes the metrics of each drive. */
+@Component
 final class DriveMeters implements MeterBinder {
     private final LocalDrives drives;
 

@@ -27,8 +27,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /** Opens the configured folders as drives, initializes empty ones, and closes them all. */
+@Component
 final class DriveOpener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DriveOpener.class);
 

@@ -1,6 +1,7 @@
 package dev.anvil.storage.drive;
 
 import dev.anvil.model.DriveId;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.storage.engine.DriveStatus;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
 
 /**
  * Reopens drives that failed or were refused, as soon as their folder exists and is writable. A disk that was removed
@@ -20,6 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Each attempt has a thread of its own, because a broken disk may hang.
  */
+@Component
 final class DriveReopener {
     private static final Logger LOG = LoggerFactory.getLogger(DriveReopener.class);
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -130,5 +134,13 @@ final class DriveReopener {
             case LocalDrive.Refused _ -> true;
             case LocalDrive.Open open -> open.drive().status().failure().isPresent();
         };
+    }
+
+    @Bean
+    BackgroundTask driveReopening() {
+        return new BackgroundTask("drive-reopener", () -> {
+            reopenFailedDrives();
+            return CHECK_INTERVAL;
+        });
     }
 }

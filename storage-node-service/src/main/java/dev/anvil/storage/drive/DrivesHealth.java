@@ -4,8 +4,10 @@ import dev.anvil.storage.engine.DriveStatus;
 import java.time.Instant;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.stereotype.Component;
 
 /** Up while at least one drive accepts shards. The details contain the state of each drive. */
+@Component("drivesHealthIndicator")
 final class DrivesHealth implements HealthIndicator {
     private final LocalDrives drives;
 

@@ -16,11 +16,13 @@ import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /**
  * Determines the access control list that a request sets, within the limits of the bucket's ownership and public access
  * settings.
  */
+@Component
 public final class RequestedAclResolver {
     private static final int MAX_DOCUMENT_BYTES = 256 * 1024;
 

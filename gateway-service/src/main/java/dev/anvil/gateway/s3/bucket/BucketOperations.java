@@ -44,8 +44,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Serves ListBuckets, CreateBucket, HeadBucket, DeleteBucket and GetBucketLocation. */
+@Component
 final class BucketOperations implements S3OperationProvider {
     private static final int MAX_BUCKETS = 10_000;
     private static final int MAX_DOCUMENT_BYTES = 64 * 1024;

@@ -14,8 +14,10 @@ import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.springframework.stereotype.Component;
 
 /** Answers the preflight requests of browsers, which are not signed. */
+@Component
 final class PreflightOperations implements S3OperationProvider {
     private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE", "HEAD");
 

@@ -12,8 +12,10 @@ import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.RequestHeaders;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Determines the encryption keys of objects from the headers of requests and the data in the catalogue. */
+@Component
 public final class ObjectEncryptionKeyResolver {
     private static final String CUSTOMER_ALGORITHM = "x-amz-server-side-encryption-customer-algorithm";
     private static final String CUSTOMER_MD5 = "x-amz-server-side-encryption-customer-key-MD5";

@@ -2,11 +2,13 @@ package dev.anvil.gateway.s3.form;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
+import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.BlockPool;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.body.FormFile;
 import dev.anvil.gateway.s3.AccessCheck;
+import dev.anvil.gateway.s3.HandlerTable;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
@@ -15,31 +17,38 @@ import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.UnreadHeaderCheck;
 import dev.anvil.signature.PostPolicySignatureVerifier;
+import dev.anvil.signature.SigV2Setting;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
 
 /**
  * Serves uploads by HTML forms: reads the fields, verifies the policy and its signature, and passes the file to the
  * handler of PutObject.
  */
+@Component
 final class PostObjectOperation implements S3OperationProvider {
     private final PostPolicySignatureVerifier<Caller.App> signatures;
     private final AccessCheck access;
     private final Supplier<S3OperationHandler> putHandler;
     private final BlockPool blocks;
 
+    /** The handler table is used lazily, because it contains this handler itself. */
     PostObjectOperation(
-            PostPolicySignatureVerifier<Caller.App> signatures,
+            AccessKeyResolver keys,
+            SigV2Setting sigV2,
             AccessCheck access,
-            Supplier<S3OperationHandler> putHandler,
+            ObjectProvider<HandlerTable> handlers,
             BlockPool blocks) {
-        this.signatures = signatures;
+        this.signatures = new PostPolicySignatureVerifier<>(keys, sigV2);
         this.access = access;
-        this.putHandler = putHandler;
+        this.putHandler =
+                () -> handlers.getObject().find(S3Operation.PUT_OBJECT).orElseThrow();
         this.blocks = blocks;
     }
 

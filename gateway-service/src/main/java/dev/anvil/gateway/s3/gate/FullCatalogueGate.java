@@ -8,11 +8,15 @@ import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.EnumSet;
 import java.util.Set;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
 
 /**
  * Refuses uploads before their body is read if the catalogue would refuse to store them. It refuses all other additions
  * itself.
  */
+@Component
+@Order(4)
 final class FullCatalogueGate implements AuthorizedRequestCheck {
     private static final Set<S3Operation> UPLOADS = EnumSet.of(
             S3Operation.PUT_OBJECT, S3Operation.POST_OBJECT, S3Operation.UPLOAD_PART, S3Operation.UPLOAD_PART_COPY);

@@ -22,8 +22,10 @@ import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Serves ListObjects, ListObjectsV2 and ListObjectVersions. */
+@Component
 final class ListingOperations implements S3OperationProvider {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;

@@ -14,15 +14,19 @@ import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.Parameters;
 import dev.anvil.s3.http.RequestHeaders;
 import dev.anvil.signature.PayloadVerification;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -34,8 +38,11 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
 
 /** Stores the collected records as objects in the target buckets, with the settings of these buckets. */
+@Component
 final class AccessLogDelivery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLogDelivery.class);
     private static final DateTimeFormatter TIME =
@@ -181,5 +188,14 @@ final class AccessLogDelivery implements AutoCloseable {
                 .map(Tenant::accountId)
                 .orElse(source.ownerId());
         return account + "/" + source.region() + "/" + source.name() + "/" + PARTITION.format(time) + TIME.format(time);
+    }
+
+    @Bean
+    BackgroundTask accessLogDeliveries(MeterRegistry meters) {
+        FunctionCounter.builder("anvil.access.log.lost", logs, AccessLogs::lostBytes)
+                .description("Bytes of access logs of buckets that could not be stored")
+                .baseUnit("bytes")
+                .register(meters);
+        return BackgroundTask.every(Duration.ofSeconds(1), "access logs", this::deliverDue);
     }
 }

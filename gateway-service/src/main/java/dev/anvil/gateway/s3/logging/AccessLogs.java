@@ -25,8 +25,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Collects the records of requests for buckets with logging, until {@link AccessLogDelivery} stores them. */
+@Component
 public final class AccessLogs {
     /** A tenant can use this part of the memory. */
     private static final int TENANT_DIVISOR = 4;

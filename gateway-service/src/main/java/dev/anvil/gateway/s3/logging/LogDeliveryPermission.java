@@ -12,12 +12,14 @@ import dev.anvil.policy.PolicyRequest;
 import dev.anvil.policy.RequestPrincipal;
 import java.util.List;
 import java.util.Locale;
+import org.springframework.stereotype.Component;
 
 /**
  * Decides whether the log of a bucket may be stored in another one. As on AWS, the policy of that bucket must allow it
  * to the service {@value #SERVICE}. Otherwise, a user with permission to configure one
  * bucket could write to all others.
  */
+@Component
 public final class LogDeliveryPermission {
     public static final String SERVICE = "logging.s3.amazonaws.com";
 

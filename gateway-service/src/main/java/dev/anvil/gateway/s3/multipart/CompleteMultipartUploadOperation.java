@@ -34,8 +34,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Completes a multipart upload. */
+@Component
 final class CompleteMultipartUploadOperation implements S3OperationProvider {
     private final UploadCatalogue uploads;
     private final StaleBucketRetry bucketRetry;

@@ -39,8 +39,10 @@ import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Serves CreateMultipartUpload, AbortMultipartUpload, ListMultipartUploads and ListParts. */
+@Component
 final class MultipartUploadOperations implements S3OperationProvider {
     private static final int MAX_PAGE = 1000;
 

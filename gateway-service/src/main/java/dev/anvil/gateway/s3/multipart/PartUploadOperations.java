@@ -35,8 +35,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.springframework.stereotype.Component;
 
 /** Serves UploadPart and UploadPartCopy. */
+@Component
 final class PartUploadOperations implements S3OperationProvider {
     private final CopySourceLookup sources;
     private final ContentWriter writer;

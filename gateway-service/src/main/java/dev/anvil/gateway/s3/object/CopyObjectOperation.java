@@ -32,8 +32,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Copies an object. A copy onto itself must change something. */
+@Component
 final class CopyObjectOperation implements S3OperationProvider {
     /** The number of attempts if the source is overwritten during the copy. */
     private static final int MAX_ATTEMPTS = 5;

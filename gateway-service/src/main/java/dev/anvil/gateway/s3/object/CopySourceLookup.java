@@ -13,8 +13,10 @@ import dev.anvil.model.ByteSelection;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Looks up the source of a copy, after checking the caller's permission and the conditions. */
+@Component
 public final class CopySourceLookup {
     /** The source of a copy. */
     public record Source(CopySource requested, Bucket bucket, ObjectVersion version) {}

@@ -21,8 +21,10 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.springframework.stereotype.Component;
 
 /** Returns the requested attributes of an object. */
+@Component
 final class GetObjectAttributesOperation implements S3OperationProvider {
     /** The attributes by their names in S3. */
     private enum Attribute {

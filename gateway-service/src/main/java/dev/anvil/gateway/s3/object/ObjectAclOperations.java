@@ -19,8 +19,10 @@ import dev.anvil.gateway.s3.acl.AclXml;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.model.VersionId;
 import java.util.List;
+import org.springframework.stereotype.Component;
 
 /** Serves GetObjectAcl and PutObjectAcl. */
+@Component
 final class ObjectAclOperations implements S3OperationProvider {
     private final ObjectLookup lookup;
     private final AccessCheck access;

@@ -33,11 +33,13 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /**
  * Copies objects. If source and target have the same encryption, the copy refers to the same blobs and no data is
  * moved. Otherwise the data is decrypted and encrypted again.
  */
+@Component
 public final class ObjectCopying {
     /** The object to create and its writer. */
     public record Target(

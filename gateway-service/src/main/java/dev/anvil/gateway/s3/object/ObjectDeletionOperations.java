@@ -33,8 +33,10 @@ import dev.anvil.s3.http.ReplicaHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Serves DeleteObject and DeleteObjects. Deleting a missing object succeeds. */
+@Component
 final class ObjectDeletionOperations implements S3OperationProvider {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;

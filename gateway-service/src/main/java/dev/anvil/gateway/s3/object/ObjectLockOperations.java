@@ -29,8 +29,10 @@ import dev.anvil.s3.xml.XmlReader;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Serves GetObjectRetention, PutObjectRetention, GetObjectLegalHold and PutObjectLegalHold. */
+@Component
 final class ObjectLockOperations implements S3OperationProvider {
     private static final int MAX_DOCUMENT_BYTES = 16 * 1024;
 

@@ -18,8 +18,10 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Looks up the version that a request names. A delete marker results in an error that identifies it. */
+@Component
 public final class ObjectLookup {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;

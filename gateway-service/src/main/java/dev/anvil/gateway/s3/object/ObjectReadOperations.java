@@ -27,8 +27,10 @@ import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Serves GetObject, HeadObject, GetObjectTorrent and RestoreObject. */
+@Component
 final class ObjectReadOperations implements S3OperationProvider {
     private final ObjectLookup lookup;
     private final ContentReader contents;

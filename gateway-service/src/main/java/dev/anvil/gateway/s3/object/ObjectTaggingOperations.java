@@ -17,8 +17,10 @@ import dev.anvil.gateway.s3.header.TagCodec;
 import dev.anvil.model.VersionId;
 import java.util.List;
 import java.util.Map;
+import org.springframework.stereotype.Component;
 
 /** Serves GetObjectTagging, PutObjectTagging and DeleteObjectTagging, for the current or a given version. */
+@Component
 final class ObjectTaggingOperations implements S3OperationProvider {
     private static final int MAX_DOCUMENT_BYTES = 64 * 1024;
 

@@ -37,8 +37,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.springframework.stereotype.Component;
 
 /** Stores an object. Everything that does not depend on the body is checked before it is read. */
+@Component
 final class PutObjectOperation implements S3OperationProvider {
     private final ContentWriter contents;
     private final ObjectEncryptionKeyResolver keys;

@@ -26,11 +26,13 @@ import dev.anvil.s3.http.RequestHeaders;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /**
  * Handles replicas that are stored already. Other stores send them again if their tags or their object lock have
  * changed, or after a crash.
  */
+@Component
 public final class StoredReplicaUpdater {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;

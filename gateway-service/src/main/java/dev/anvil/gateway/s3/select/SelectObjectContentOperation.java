@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /**
  * Serves SelectObjectContent.
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Queries need much CPU and, depending on the object, as much memory as many other requests. The number of
  * concurrent queries is therefore limited, and each takes several places of the {@link RequestAdmission}.
  */
+@Component
 final class SelectObjectContentOperation implements S3OperationProvider {
     private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(10);
 

@@ -15,8 +15,10 @@ import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.acl.AclXml;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import java.util.List;
+import org.springframework.stereotype.Component;
 
 /** Serves GetBucketAcl and PutBucketAcl. */
+@Component
 final class BucketAclOperations implements S3OperationProvider {
     private final BucketSettingUpdater settings;
     private final UncachedBucketLookup buckets;

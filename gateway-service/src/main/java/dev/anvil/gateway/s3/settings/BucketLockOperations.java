@@ -14,8 +14,10 @@ import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
+import org.springframework.stereotype.Component;
 
 /** Serves GetObjectLockConfiguration and PutObjectLockConfiguration. */
+@Component
 final class BucketLockOperations implements S3OperationProvider {
     private final BucketSettingUpdater settings;
     private final UncachedBucketLookup buckets;

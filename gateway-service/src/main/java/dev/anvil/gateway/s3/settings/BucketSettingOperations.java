@@ -14,8 +14,10 @@ import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /** Serves the operations to get, put and delete those settings of buckets that clients exchange as whole documents. */
+@Component
 final class BucketSettingOperations implements S3OperationProvider {
     /**
      * A setting with its operations.

@@ -7,8 +7,10 @@ import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.UnreadHeaderCheck;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Stores settings in the catalogue and invalidates this gateway's cache. */
+@Component
 final class BucketSettingUpdater {
     /** Sufficient for the largest setting, a website configuration; lifecycles have their own limit. */
     static final int MAX_DOCUMENT_BYTES = 128 * 1024;

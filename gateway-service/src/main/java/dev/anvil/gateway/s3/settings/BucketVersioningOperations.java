@@ -14,8 +14,10 @@ import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
 import java.util.List;
+import org.springframework.stereotype.Component;
 
 /** Serves GetBucketVersioning and PutBucketVersioning. */
+@Component
 final class BucketVersioningOperations implements S3OperationProvider {
     private final BucketSettingUpdater settings;
     private final UncachedBucketLookup buckets;

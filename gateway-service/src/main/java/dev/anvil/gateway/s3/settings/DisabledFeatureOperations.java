@@ -14,11 +14,13 @@ import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
 import java.util.List;
 import java.util.function.Predicate;
+import org.springframework.stereotype.Component;
 
 /**
  * Serves the operations on acceleration and replication, which clients cannot configure: features are reported as
  * disabled, and documents as missing. Otherwise tools that request them would fail.
  */
+@Component
 final class DisabledFeatureOperations implements S3OperationProvider {
     private final BucketSettingUpdater settings;
 

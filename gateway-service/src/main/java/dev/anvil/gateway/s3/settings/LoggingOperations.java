@@ -17,8 +17,10 @@ import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Serves GetBucketLogging and PutBucketLogging. Only the bucket's own account can configure logging. */
+@Component
 final class LoggingOperations implements S3OperationProvider {
     private final BucketSettingUpdater settings;
     private final UncachedBucketLookup uncached;

@@ -11,8 +11,10 @@ import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
 import java.util.List;
+import org.springframework.stereotype.Component;
 
 /** Serves the notification configuration of buckets. An empty configuration removes it. */
+@Component
 final class NotificationOperations implements S3OperationProvider {
     private static final NotificationRules NONE = new NotificationRules(List.of());
 

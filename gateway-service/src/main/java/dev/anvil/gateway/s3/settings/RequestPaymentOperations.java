@@ -11,11 +11,13 @@ import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.s3.xml.XmlReader;
 import java.util.List;
 import java.util.Set;
+import org.springframework.stereotype.Component;
 
 /**
  * Serves GetBucketRequestPayment and PutBucketRequestPayment. {@link RequesterPaysGate} enforces the setting as far as
  * possible without billing.
  */
+@Component
 final class RequestPaymentOperations implements S3OperationProvider {
     private final BucketSettingUpdater settings;
     private final UncachedBucketLookup buckets;

@@ -8,11 +8,13 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import org.springframework.stereotype.Component;
 
 /**
  * For buckets with requester pays, refuses requests of other tenants without {@code x-amz-request-payer}. Nothing is
  * billed, but clients behave as on AWS.
  */
+@Component
 final class RequesterPaysGate implements AuthorizedRequestCheck {
     static final String OWNER = "BucketOwner";
     static final String REQUESTER = "Requester";

@@ -5,8 +5,10 @@ import dev.anvil.gateway.s3.BucketLookup;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import org.springframework.stereotype.Component;
 
 /** Looks up a bucket without the cache, because the setting may have just been changed through another gateway. */
+@Component
 final class UncachedBucketLookup {
     private final BucketLookup buckets;
 

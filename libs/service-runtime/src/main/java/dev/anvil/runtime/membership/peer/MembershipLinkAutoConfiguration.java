@@ -3,8 +3,10 @@ package dev.anvil.runtime.membership.peer;
 import dev.anvil.runtime.ServiceRuntimeAutoConfiguration;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.AnnouncementSource;
+import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.membership.NodeName;
+import java.util.function.Supplier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -25,6 +27,11 @@ public class MembershipLinkAutoConfiguration {
             ServiceChannelFactory channels, MembershipLinkSettings settings, AnnouncementSource self) {
         return MembershipLinkFactory.link(
                 channels, settings.members(), settings.processNodeId(), NodeName.of(settings.nodeName()), self);
+    }
+
+    @Bean
+    Supplier<ClusterView> clusterView(MembershipLink link) {
+        return link::current;
     }
 
     /** The readiness groups in the services' YAML refer to this indicator by name. */
