@@ -19,7 +19,8 @@ final class FormValve extends ConnectionActivityValve {
 
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
-        if (String.valueOf(request.getContentType()).startsWith(FORM)) {
+        // Tomcat ignores the case of the type.
+        if (String.valueOf(request.getContentType()).regionMatches(true, 0, FORM, 0, FORM.length())) {
             // That of all pages. Without it, Tomcat would assume another one.
             request.setCharacterEncoding("UTF-8");
             // A form without a length can have any size. It is refused later, without being read.

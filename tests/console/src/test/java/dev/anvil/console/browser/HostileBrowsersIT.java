@@ -142,6 +142,8 @@ class HostileBrowsersIT {
             strings = {
                 "POST /sign-in HTTP/1.1\r\nHost: HOST\r\nContent-Type: FORM\r\nContent-Length: 262144\r\n\r\na",
                 "POST /sign-in HTTP/1.1\r\nHost: HOST\r\nContent-Type: FORM\r\nContent-Length: 16000\r\n\r\na",
+                "POST /sign-in HTTP/1.1\r\nHost: HOST\r\nOrigin: http://HOST\r\nContent-Length: 9\r\n"
+                        + "Content-Type: Application/X-Www-Form-Urlencoded\r\n\r\na",
                 "GET /sign-in HTTP/1.1\r\nHost: HOST\r\nX-Long: LONG",
                 "",
             })
