@@ -1,5 +1,8 @@
 package dev.anvil.standalone.node;
 
+import dev.anvil.runtime.credential.ServiceCredential;
+import dev.anvil.runtime.port.UnverifiedConnections;
+import dev.anvil.runtime.port.VerifyingNegotiator;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
 import io.grpc.InsecureServerCredentials;
@@ -23,11 +26,19 @@ import org.jspecify.annotations.Nullable;
 public final class NodeServer implements AutoCloseable {
     private static final int SHUTDOWN_SECONDS = 5;
 
+    /** Connections of its own port before their first call. Each can occupy about 100 KiB for its handshake. */
+    static final int MAX_UNVERIFIED_CONNECTIONS = 64;
+
     /** Excludes the health service, which every server has. */
     private static final String OWN_SERVICES = "anvil.";
 
     private final Map<String, ServerServiceDefinition> services = new ConcurrentHashMap<>();
+    private final ServiceCredential credential;
     private volatile @Nullable Server server;
+
+    public NodeServer(ServiceCredential credential) {
+        this.credential = credential;
+    }
 
     /** Adds services with their interceptors, which verify the cluster secret. */
     public void add(List<ServerServiceDefinition> started) {
@@ -49,18 +60,20 @@ public final class NodeServer implements AutoCloseable {
         }
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                 new InetSocketAddress(address.host(), address.port()),
-                tls.map(NodeServer::credentials).orElseGet(InsecureServerCredentials::create));
+                tls.map(this::credentials).orElseGet(InsecureServerCredentials::create));
         limits.accept(builder);
         services.values().forEach(builder::addService);
         server = builder.build().start();
     }
 
-    private static ServerCredentials credentials(ClusterTls tls) {
-        return TlsServerCredentials.newBuilder()
+    private ServerCredentials credentials(ClusterTls tls) {
+        ServerCredentials certificates = TlsServerCredentials.newBuilder()
                 .keyManager(tls.managers().getKeyManagers())
                 .trustManager(tls.managers().getTrustManagers())
                 .clientAuth(TlsServerCredentials.ClientAuth.REQUIRE)
                 .build();
+        return VerifyingNegotiator.addTo(
+                certificates, credential, new UnverifiedConnections(MAX_UNVERIFIED_CONNECTIONS));
     }
 
     /** Returns the address for the gateway of this process; empty until the server has started. */

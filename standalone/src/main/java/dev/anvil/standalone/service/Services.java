@@ -95,7 +95,7 @@ public final class Services implements AutoCloseable {
     /** The certificates for connections to other nodes, if they use TLS. */
     private final Optional<ClusterTls> tls;
 
-    private final NodeServer nodeServer = new NodeServer();
+    private final NodeServer nodeServer;
     private final ServiceChannelFactory channels;
     private volatile boolean firstStartCompleted;
 
@@ -106,7 +106,9 @@ public final class Services implements AutoCloseable {
         ClusterSecret secret = ClusterSecret.of(variables.secrets().cluster());
         this.tls = ClusterTls.of(System.getenv())
                 .or(() -> settings.network().map(_ -> ClusterCertificates.issue(secret, Instant.now())));
-        this.channels = new ServiceChannelFactory(new ServiceCredential(secret, InstantSource.system()), local, tls);
+        ServiceCredential credential = new ServiceCredential(secret, InstantSource.system());
+        this.channels = new ServiceChannelFactory(credential, local, tls);
+        this.nodeServer = new NodeServer(credential);
     }
 
     public static Services start(

@@ -16,8 +16,11 @@ import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class NodeServerTest {
     private static final ClusterSecret SECRET = ClusterSecret.of("the secret of this cluster");
 
-    private final NodeServer server = new NodeServer();
+    private final NodeServer server = new NodeServer(new ServiceCredential(SECRET, InstantSource.system()));
 
     private static final class View extends MembershipServiceGrpc.MembershipServiceImplBase {
         @Override
@@ -70,6 +73,25 @@ class NodeServerTest {
     @Test
     void nodesWithTheSameSecretTrustEachOther() {
         assertThat(regionWith(Optional.of(certificate(SECRET)))).isEqualTo("here");
+    }
+
+    @Test
+    void connectionsWithoutAHandshakeAreLimited() throws IOException {
+        InetSocketAddress address = server.localAddress().orElseThrow();
+        List<Socket> silent = new ArrayList<>();
+        try {
+            for (int i = 0; i < 2 * NodeServer.MAX_UNVERIFIED_CONNECTIONS; i++) {
+                silent.add(new Socket(address.getAddress(), address.getPort()));
+            }
+            // Less than the time after which Netty ends a handshake.
+            silent.getFirst().setSoTimeout(8_000);
+            assertThat(silent.getFirst().getInputStream().read()).isEqualTo(-1);
+            assertThat(regionWith(Optional.of(certificate(SECRET)))).isEqualTo("here");
+        } finally {
+            for (Socket socket : silent) {
+                socket.close();
+            }
+        }
     }
 
     @Test

@@ -4,10 +4,14 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Limits inbound connections, in total and per address. */
+/**
+ * Limits inbound connections, in total and per address. An address can have as many incomplete handshakes as remain for
+ * all others, so that it cannot keep them from connecting.
+ */
 final class ConnectionSlots {
     private final QuicLimits limits;
     private final Map<InetAddress, Integer> perAddress = new HashMap<>();
+    private final Map<InetAddress, Integer> handshakesPerAddress = new HashMap<>();
     private int accepted;
     private int handshakes;
 
@@ -19,17 +23,19 @@ final class ConnectionSlots {
     synchronized boolean tryAccept(InetAddress address) {
         int fromAddress = perAddress.getOrDefault(address, 0);
         if (accepted >= limits.maxConnections()
-                || handshakes >= limits.maxHandshakes()
+                || handshakesPerAddress.getOrDefault(address, 0) >= limits.maxHandshakes() - handshakes
                 || fromAddress >= limits.maxConnectionsPerAddress()) {
             return false;
         }
         accepted++;
         handshakes++;
+        handshakesPerAddress.merge(address, 1, Integer::sum);
         perAddress.put(address, fromAddress + 1);
         return true;
     }
 
-    synchronized void handshakeOver() {
+    synchronized void handshakeOver(InetAddress address) {
+        handshakesPerAddress.computeIfPresent(address, (_, count) -> count == 1 ? null : count - 1);
         handshakes--;
     }
 

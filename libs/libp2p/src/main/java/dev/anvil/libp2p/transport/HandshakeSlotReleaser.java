@@ -2,13 +2,16 @@ package dev.anvil.libp2p.transport;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.net.InetAddress;
 
 /** Releases the handshake slot when the handshake succeeds or fails. */
 final class HandshakeSlotReleaser extends ChannelInboundHandlerAdapter {
     private final ConnectionSlots slots;
+    private final InetAddress address;
     private boolean released;
 
-    HandshakeSlotReleaser(ConnectionSlots slots) {
+    HandshakeSlotReleaser(ConnectionSlots slots, InetAddress address) {
+        this.address = address;
         this.slots = slots;
     }
 
@@ -21,7 +24,7 @@ final class HandshakeSlotReleaser extends ChannelInboundHandlerAdapter {
     void release() {
         if (!released) {
             released = true;
-            slots.handshakeOver();
+            slots.handshakeOver(address);
         }
     }
 }

@@ -30,7 +30,7 @@ final class InboundConnectionInitializer extends ChannelInitializer<QuicChannel>
             channel.close();
             return;
         }
-        HandshakeSlotReleaser slot = new HandshakeSlotReleaser(slots);
+        HandshakeSlotReleaser slot = new HandshakeSlotReleaser(slots, address);
         channel.closeFuture().addListener(closed -> {
             slot.release();
             slots.closed(address);

@@ -20,8 +20,19 @@ final class ConnectionSlotsTest {
         assertThat(slots.tryAccept(ONE)).isFalse();
         assertThat(slots.tryAccept(OTHER)).isTrue();
         slots.closed(ONE);
-        slots.handshakeOver();
+        slots.handshakeOver(ONE);
+        slots.handshakeOver(ONE);
         assertThat(slots.tryAccept(ONE)).isTrue();
+    }
+
+    @Test
+    void oneAddressLeavesHandshakesForOthers() {
+        ConnectionSlots usual = new ConnectionSlots(QuicLimits.DEFAULT);
+        for (int i = 0; i < QuicLimits.DEFAULT.maxHandshakes(); i++) {
+            usual.tryAccept(ONE);
+        }
+        assertThat(usual.accepted()).isEqualTo(QuicLimits.DEFAULT.maxHandshakes() / 2);
+        assertThat(usual.tryAccept(OTHER)).isTrue();
     }
 
     @Test
@@ -30,9 +41,9 @@ final class ConnectionSlotsTest {
         slots.tryAccept(ONE);
         slots.tryAccept(OTHER);
         assertThat(slots.tryAccept(OTHER)).isFalse();
-        slots.handshakeOver();
+        slots.handshakeOver(OTHER);
         assertThat(slots.tryAccept(OTHER)).isTrue();
-        slots.handshakeOver();
+        slots.handshakeOver(OTHER);
         assertThat(slots.tryAccept(InetAddress.ofLiteral("192.0.2.3"))).isFalse();
     }
 }

@@ -3,15 +3,7 @@ package dev.anvil.runtime.port;
 import dev.anvil.runtime.credential.ServiceCredential;
 import io.grpc.ServerCredentials;
 import io.grpc.TlsServerCredentials;
-import io.grpc.netty.GrpcHttp2ConnectionHandler;
-import io.grpc.netty.InternalNettyServerCredentials;
-import io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
-import io.grpc.netty.InternalProtocolNegotiator.ServerFactory;
 import io.grpc.netty.NettyServerBuilder;
-import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelHandlerAdapter;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.util.AsciiString;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslManagerBundle;
@@ -41,44 +33,8 @@ final class ServicePortServerFactory extends NettyGrpcServerFactory {
         this.unverified = unverified;
     }
 
-    /** gRPC accepts custom handlers for connections only as part of the server's credentials. */
     @Override
     protected ServerCredentials credentials() {
-        ServerFactory negotiators = InternalNettyServerCredentials.toNegotiator(super.credentials());
-        ServerFactory verifying = executors -> new VerifyingNegotiator(negotiators.newNegotiator(executors));
-        return InternalNettyServerCredentials.create(verifying);
-    }
-
-    private final class VerifyingNegotiator implements ProtocolNegotiator {
-        private final ProtocolNegotiator connections;
-
-        VerifyingNegotiator(ProtocolNegotiator connections) {
-            this.connections = connections;
-        }
-
-        @Override
-        public AsciiString scheme() {
-            return connections.scheme();
-        }
-
-        @Override
-        public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
-            grpc.decoder()
-                    .frameListener(
-                            new CredentialFrameListener(grpc.decoder().frameListener(), grpc, credential, unverified));
-            ChannelHandler handshake = connections.newHandler(grpc);
-            return new ChannelHandlerAdapter() {
-                @Override
-                public void handlerAdded(ChannelHandlerContext context) {
-                    unverified.add(context.channel());
-                    context.pipeline().replace(this, null, handshake);
-                }
-            };
-        }
-
-        @Override
-        public void close() {
-            connections.close();
-        }
+        return VerifyingNegotiator.addTo(super.credentials(), credential, unverified);
     }
 }
