@@ -15,8 +15,9 @@ final class AppPolicyOptions {
             names = "--action",
             paramLabel = "ACTION",
             required = true,
-            description = "bucket:create, bucket:read, bucket:write, bucket:delete, bucket:list, object:read,"
-                    + " object:write, object:delete, object:list, object:*, policy:grant or *")
+            description = "bucket:create, bucket:read, bucket:write, bucket:delete, bucket:list, bucket:snapshot,"
+                    + " bucket:branch, bucket:merge, bucket:manage-history, bucket:purge, object:read, object:write,"
+                    + " object:delete, object:list, object:read-history, object:restore, object:*, policy:grant or *")
     private String action = "";
 
     @Option(

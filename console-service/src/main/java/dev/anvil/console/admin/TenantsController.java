@@ -39,11 +39,18 @@ final class TenantsController {
             "object:write",
             "object:delete",
             "object:list",
+            "object:read-history",
+            "object:restore",
             "bucket:create",
             "bucket:read",
             "bucket:write",
             "bucket:delete",
             "bucket:list",
+            "bucket:snapshot",
+            "bucket:branch",
+            "bucket:merge",
+            "bucket:manage-history",
+            "bucket:purge",
             "policy:grant");
 
     private final SignedInGatewayClient client;

@@ -17,7 +17,17 @@ public enum AppPolicyAction {
      */
     OBJECT_BYPASS_GOVERNANCE("object:bypass-governance"),
     /** Storing replicas, whose ids and times the client chooses. Only policies for all object actions include it. */
-    OBJECT_REPLICATE("object:replicate");
+    OBJECT_REPLICATE("object:replicate"),
+    /** Reading deleted and overwritten objects, and snapshots. */
+    OBJECT_READ_HISTORY("object:read-history"),
+    OBJECT_RESTORE("object:restore"),
+    BUCKET_SNAPSHOT("bucket:snapshot"),
+    BUCKET_BRANCH("bucket:branch"),
+    BUCKET_MERGE("bucket:merge"),
+    /** Changing the retention and the schedules, locking and deleting snapshots, and bringing deleted buckets back. */
+    BUCKET_MANAGE_HISTORY("bucket:manage-history"),
+    /** An action on the bucket, so that no permission for objects alone can destroy their history. */
+    BUCKET_PURGE("bucket:purge");
 
     private final String policyName;
 
@@ -28,6 +38,19 @@ public enum AppPolicyAction {
     /** The name in policies. */
     public String policyName() {
         return policyName;
+    }
+
+    boolean concernsHistory() {
+        return switch (this) {
+            case OBJECT_READ_HISTORY,
+                    OBJECT_RESTORE,
+                    BUCKET_SNAPSHOT,
+                    BUCKET_BRANCH,
+                    BUCKET_MERGE,
+                    BUCKET_MANAGE_HISTORY,
+                    BUCKET_PURGE -> true;
+            default -> false;
+        };
     }
 
     /** Whether the resource of the action is an object and not a bucket. */

@@ -10,6 +10,8 @@ public record AuthorizationResult(AuthorizationDecision decision, DecisionReason
             denied(DecisionReason.of("the policy and the access control lists of the bucket do not allow it"));
     static final AuthorizationResult OBJECT_OF_OTHER_ACCOUNT =
             denied(DecisionReason.of("the object belongs to another account, which does not allow it"));
+    static final AuthorizationResult HISTORY_IS_PRIVATE =
+            denied(DecisionReason.of("the history of a bucket is never public, and not open to other accounts"));
     static final AuthorizationResult ALLOWED_BY_ACL = allowed(DecisionReason.of("an access control list"));
     static final AuthorizationResult DEPENDS = new AuthorizationResult(
             AuthorizationDecision.DEPENDS_ON_OBJECT, DecisionReason.of("the decision depends on the object"));

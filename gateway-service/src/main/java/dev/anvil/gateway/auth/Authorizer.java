@@ -64,7 +64,7 @@ public final class Authorizer {
                 caller.principal(),
                 action,
                 isPrefix ? resource.substring(0, resource.length() - 1) : resource,
-                isPrefix,
+                isPrefix ? PolicyRequest.Keys.SOME : PolicyRequest.Keys.EXACT,
                 CachedConditionKeys.of(withCallerKeys(caller, conditionKeys)));
         return toResult(caller.permissions().evaluate(policyRequest)).decision() == AuthorizationDecision.ALLOWED;
     }
@@ -162,7 +162,8 @@ public final class Authorizer {
     public CachedConditionKeys conditionKeysOf(Bucket bucket, ConditionContext conditionKeys) {
         return conditionKeys instanceof CachedConditionKeys cached
                 ? cached
-                : CachedConditionKeys.of(new BucketTagConditionKeys(accessControls.of(bucket), conditionKeys));
+                : CachedConditionKeys.of(
+                        new BucketConditionKeys(bucket.id(), accessControls.of(bucket), conditionKeys));
     }
 
     public static boolean isBucketOwner(Caller caller, Bucket bucket) {
@@ -181,10 +182,12 @@ public final class Authorizer {
             case Resource.OfPrefix prefix -> prefix.bucket();
             case Resource.OfObject object -> object.bucket();
             case Resource.OfSomeKey someKey -> someKey.bucket();
+            case Resource.OfAllKeys keys -> keys.bucket();
+            case Resource.OfPrefixAsKey prefix -> prefix.bucket();
         };
     }
 
-    private static String arnOf(Resource resource) {
+    static String arnOf(Resource resource) {
         return switch (resource) {
             case Resource.Account _ -> AppPolicyTranslator.ACCOUNT;
             case Resource.NewBucket newBucket ->
@@ -198,6 +201,10 @@ public final class Authorizer {
                         + object.key().value();
             case Resource.OfSomeKey someKey ->
                 AppPolicyTranslator.ARN + someKey.bucket().name().value() + "/";
+            case Resource.OfAllKeys keys ->
+                AppPolicyTranslator.ARN + keys.bucket().name() + "/" + keys.prefix();
+            case Resource.OfPrefixAsKey prefix ->
+                AppPolicyTranslator.ARN + prefix.bucket().name() + "/" + prefix.prefix();
         };
     }
 
@@ -213,7 +220,11 @@ public final class Authorizer {
                 request.caller() instanceof Caller.App app ? app.principal() : RequestPrincipal.ANONYMOUS,
                 request.requirement().policyAction(),
                 arnOf(request.resource()),
-                request.resource() instanceof Resource.OfSomeKey,
+                switch (request.resource()) {
+                    case Resource.OfSomeKey _ -> PolicyRequest.Keys.SOME;
+                    case Resource.OfAllKeys _ -> PolicyRequest.Keys.ALL;
+                    default -> PolicyRequest.Keys.EXACT;
+                },
                 conditionKeys);
     }
 
@@ -243,6 +254,10 @@ public final class Authorizer {
         boolean callerAllowed = callerResult.decision() != PolicyDecision.NO_MATCH;
         if (sameAccount && callerAllowed && requirement.isBucketPolicyAction()) {
             return AuthorizationResult.allowed(callerResult.reason());
+        }
+        if (requirement.action().concernsHistory()
+                && (!sameAccount || (!callerAllowed && accessControl.policy().isPublic()))) {
+            return AuthorizationResult.HISTORY_IS_PRIVATE;
         }
         PolicyResult bucketResult = accessControl.evaluate(policyRequest, sameAccount);
         boolean allowed = bucketResult.decision() != PolicyDecision.NO_MATCH

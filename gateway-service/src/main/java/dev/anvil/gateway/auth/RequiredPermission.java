@@ -36,6 +36,13 @@ public record RequiredPermission(
             case OBJECT_LIST -> "s3:ListBucket";
             case OBJECT_BYPASS_GOVERNANCE -> "s3:BypassGovernanceRetention";
             case OBJECT_REPLICATE -> "s3:ReplicateObject";
+            case OBJECT_READ_HISTORY -> "s3:GetObjectHistory";
+            case OBJECT_RESTORE -> "s3:RestoreFromHistory";
+            case BUCKET_SNAPSHOT -> "s3:CreateSnapshot";
+            case BUCKET_BRANCH -> "s3:CreateBranch";
+            case BUCKET_MERGE -> "s3:MergeBranch";
+            case BUCKET_MANAGE_HISTORY -> "s3:PutHistorySettings";
+            case BUCKET_PURGE -> "s3:PurgeHistory";
         };
         return of(action, policyAction);
     }

@@ -24,4 +24,10 @@ public sealed interface Resource {
      * one key.
      */
     record OfSomeKey(Bucket bucket) implements Resource {}
+
+    /** All keys with a prefix, whether they exist or not. A denial for one of them applies. */
+    record OfAllKeys(Bucket bucket, String prefix) implements Resource {}
+
+    /** The prefix of a listing in the place of a key, which may be empty. Denials for longer keys do not apply. */
+    record OfPrefixAsKey(Bucket bucket, String prefix) implements Resource {}
 }

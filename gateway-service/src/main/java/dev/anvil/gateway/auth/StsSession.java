@@ -54,6 +54,27 @@ public record StsSession(
         adminRole = Objects.requireNonNullElse(adminRole, AdminRole.NONE);
     }
 
+    /** Returns a session with all permissions of a permanent access key. */
+    public static StsSession ofAccessKey(
+            String parent, String accessKeyId, String secret, Instant issued, Instant expires) {
+        return new StsSession(
+                accessKeyId,
+                secret,
+                issued,
+                expires,
+                parent,
+                null,
+                "",
+                List.of(),
+                List.of(),
+                List.of(),
+                "",
+                "",
+                "",
+                List.of(),
+                AdminRole.NONE);
+    }
+
     @Override
     public String toString() {
         return "StsSession[" + accessKeyId + "]";

@@ -4,6 +4,7 @@ import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Caller;
+import dev.anvil.gateway.auth.HistoryAccess;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.catalogue.Credential;
@@ -80,6 +81,22 @@ record ApiCaller(
     /** Returns whether both the app's policies and the token's scopes allow the action. */
     boolean allows(Authorizer authorizer, AppPolicyAction action, Resource resource) {
         return allows(authorizer, RequiredPermission.of(action), resource, conditionKeys);
+    }
+
+    boolean allows(Authorizer authorizer, List<HistoryAccess> needed) {
+        return needed.stream().allMatch(access -> allows(authorizer, access));
+    }
+
+    void require(Authorizer authorizer, List<HistoryAccess> needed) {
+        for (HistoryAccess access : needed) {
+            if (!allows(authorizer, access)) {
+                throw denied(access.denial());
+            }
+        }
+    }
+
+    private boolean allows(Authorizer authorizer, HistoryAccess access) {
+        return allows(authorizer, access.permission(), access.resource(), access.conditionKeys(conditionKeys));
     }
 
     private boolean allows(

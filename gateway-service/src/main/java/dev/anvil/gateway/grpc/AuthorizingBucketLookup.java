@@ -92,6 +92,16 @@ final class AuthorizingBucketLookup {
         return bucket;
     }
 
+    /** For calls that are only open to the bucket's own tenant, and whose caller checks the permissions. */
+    Bucket findOwn(ApiCaller caller, String bucketName) {
+        Bucket bucket = find(bucketName);
+        if (!Authorizer.isBucketOwner(caller.app(), bucket)) {
+            throw RefusalReason.ACCESS_DENIED.failure("bucket '" + bucket.name() + "' belongs to another tenant");
+        }
+        requireLocalRegion(bucket);
+        return bucket;
+    }
+
     private void requireLocalRegion(Bucket bucket) {
         if (!bucket.region().equals(region)) {
             throw new ServiceFailure(

@@ -32,6 +32,7 @@ import static dev.anvil.s3.http.Method.PUT;
 
 import dev.anvil.gateway.acl.AclPermission;
 import dev.anvil.gateway.auth.AppPolicyAction;
+import dev.anvil.gateway.auth.HistoryAccess;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.policy.AppPolicyTranslator;
 import dev.anvil.s3.http.Method;
@@ -289,6 +290,10 @@ public enum S3Operation {
             names.add(RequiredPermission.of(action).policyAction());
         }
         for (RequiredPermission requirement : AdditionalRequiredPermissions.ofReplicas()) {
+            actions.computeIfAbsent(requirement.action().policyName(), _ -> new HashSet<>())
+                    .add(requirement.policyAction());
+        }
+        for (RequiredPermission requirement : HistoryAccess.ACTIONS) {
             actions.computeIfAbsent(requirement.action().policyName(), _ -> new HashSet<>())
                     .add(requirement.policyAction());
         }

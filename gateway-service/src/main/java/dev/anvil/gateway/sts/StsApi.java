@@ -13,7 +13,6 @@ import dev.anvil.gateway.identityprovider.WebIdentityVerifier;
 import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
-import dev.anvil.model.AdminRole;
 import dev.anvil.s3.xml.XmlWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,22 +120,8 @@ final class StsApi implements AwsQueryApi {
                 RoleSessionRequest.duration(request),
                 DEFAULT_DURATION,
                 caller.root() ? MAX_ROOT_DURATION : MAX_DURATION);
-        return credentials.issue((accessKeyId, secret, now) -> new StsSession(
-                accessKeyId,
-                secret,
-                now,
-                now.plus(duration),
-                caller.accessKeyId(),
-                null,
-                "",
-                List.of(),
-                List.of(),
-                List.of(),
-                "",
-                "",
-                "",
-                List.of(),
-                AdminRole.NONE))::writeTo;
+        return credentials.issue((accessKeyId, secret, now) ->
+                StsSession.ofAccessKey(caller.accessKeyId(), accessKeyId, secret, now, now.plus(duration)))::writeTo;
     }
 
     private Consumer<XmlWriter> assumeRoleWithWebIdentity(AwsQueryRequest request) {

@@ -33,6 +33,13 @@ final class ConditionKeyClassifier {
         return key.regionMatches(true, 0, REQUEST_TAG, 0, REQUEST_TAG.length());
     }
 
+    static boolean describesNewObject(String key) {
+        String name = key.toLowerCase(Locale.ROOT);
+        return isRequestTag(name)
+                || name.startsWith("s3:object-lock-")
+                || (name.startsWith("s3:x-amz-") && !name.equals("s3:x-amz-content-sha256"));
+    }
+
     static boolean isS3ConditionKey(String key) {
         return key.regionMatches(true, 0, "s3:", 0, 3);
     }

@@ -2,6 +2,7 @@ package dev.anvil.policy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** A parsed policy of any kind. Evaluation is a pure function. */
 public record Policy(List<Statement> statements) {
@@ -72,6 +73,14 @@ public record Policy(List<Statement> statements) {
     /** Returns whether the policy explicitly denies anything. */
     public boolean hasDenials() {
         return statements.stream().anyMatch(statement -> statement.effect() == Effect.DENY);
+    }
+
+    /** Returns whether the policy allows the action to any principal, on any resource and condition. */
+    public boolean mayAllow(String action) {
+        String name = action.toLowerCase(Locale.ROOT);
+        return statements.stream()
+                .anyMatch(statement -> statement.effect() == Effect.ALLOW
+                        && statement.actions().matches(name));
     }
 
     /** Returns whether the policy allows anything to all users. */

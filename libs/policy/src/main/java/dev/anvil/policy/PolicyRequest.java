@@ -7,19 +7,24 @@ import java.util.Locale;
  *
  * @param action the action, such as {@code s3:GetObject}; not case-sensitive
  * @param resource the ARN of the resource
- * @param someKey whether the action must only be allowed for at least one key that starts with the resource
+ * @param keys whether the resource is complete, or the prefix of several
  */
 public record PolicyRequest(
-        RequestPrincipal principal,
-        String action,
-        String resource,
-        boolean someKey,
-        CachedConditionKeys conditionKeys) {
+        RequestPrincipal principal, String action, String resource, Keys keys, CachedConditionKeys conditionKeys) {
+    /** The resources for which the action must be allowed. */
+    public enum Keys {
+        EXACT,
+        /** At least one that starts with the resource. */
+        SOME,
+        /** All that start with the resource. */
+        ALL
+    }
+
     public PolicyRequest {
         action = action.toLowerCase(Locale.ROOT);
     }
 
     public PolicyRequest(RequestPrincipal principal, String action, String resource, ConditionContext conditionKeys) {
-        this(principal, action, resource, false, CachedConditionKeys.of(conditionKeys));
+        this(principal, action, resource, Keys.EXACT, CachedConditionKeys.of(conditionKeys));
     }
 }

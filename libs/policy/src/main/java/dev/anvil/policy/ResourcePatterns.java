@@ -41,25 +41,30 @@ record ResourcePatterns(boolean negated, List<Pattern> patterns) {
 
     /**
      * If the request is for some key, an allowing statement must match at least one key, and a denying statement all
-     * keys. With {@code NotResource} the patterns name the excluded keys, so their comparison is reversed.
+     * keys. If it is for all keys, it is the other way round. With {@code NotResource} the patterns name the excluded
+     * keys, so their comparison is reversed.
      */
     boolean matches(PolicyRequest request, Effect effect) {
-        boolean everyKey = (effect == Effect.DENY) != negated;
+        boolean widens = (effect == Effect.ALLOW) != negated;
         for (int i = 0; i < patterns.size(); i++) {
             Wildcard pattern = patterns.get(i).resolve(request.conditionKeys());
-            if (pattern != null && matches(pattern, request, everyKey)) {
+            if (pattern != null && matches(pattern, request, widens)) {
                 return !negated;
             }
         }
         return negated;
     }
 
-    private static boolean matches(Wildcard pattern, PolicyRequest request, boolean everyKey) {
-        if (!request.someKey()) {
-            return pattern.matches(request.resource());
-        }
-        return everyKey
-                ? pattern.matchesAllWithPrefix(request.resource())
-                : pattern.matchesSomeWithPrefix(request.resource());
+    /** @param widens whether more is allowed if the pattern matches */
+    private static boolean matches(Wildcard pattern, PolicyRequest request, boolean widens) {
+        String resource = request.resource();
+        return switch (request.keys()) {
+            case EXACT -> pattern.matches(resource);
+            case SOME -> widens ? pattern.matchesSomeWithPrefix(resource) : pattern.matchesAllWithPrefix(resource);
+            case ALL ->
+                widens
+                        ? pattern.matchesAllWithPrefix(resource)
+                        : pattern.matches(resource) || pattern.matchesSomeWithPrefix(resource);
+        };
     }
 }

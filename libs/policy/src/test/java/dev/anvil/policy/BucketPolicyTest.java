@@ -279,7 +279,36 @@ class BucketPolicyTest {
                                 RequestPrincipal.ANONYMOUS,
                                 "s3:DeleteObject",
                                 "arn:aws:s3:::photos/",
-                                true,
+                                PolicyRequest.Keys.SOME,
+                                CachedConditionKeys.of(ConditionContext.NONE))))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'Effect':'Allow','Resource':'arn:aws:s3:::photos/*'          | ALLOWED",
+                "'Effect':'Allow','Resource':'arn:aws:s3:::photos/a*'         | ALLOWED",
+                "'Effect':'Allow','Resource':'arn:aws:s3:::photos/a'          | NO_MATCH",
+                "'Effect':'Allow','Resource':'arn:aws:s3:::photos/a/*'        | NO_MATCH",
+                "'Effect':'Allow','NotResource':'arn:aws:s3:::photos/b*'      | ALLOWED",
+                "'Effect':'Allow','NotResource':'arn:aws:s3:::photos/*.key'   | NO_MATCH",
+                "'Effect':'Deny','Resource':'arn:aws:s3:::photos/b*'          | NO_MATCH",
+                "'Effect':'Deny','Resource':'arn:aws:s3:::photos/a'           | DENIED",
+                "'Effect':'Deny','Resource':'arn:aws:s3:::photos/?/secret'    | DENIED",
+                "'Effect':'Deny','NotResource':'arn:aws:s3:::photos/a*'       | NO_MATCH",
+                "'Effect':'Deny','NotResource':'arn:aws:s3:::photos/a/open/*' | DENIED",
+            })
+    void determinesWhetherAnActionIsAllowedForAllKeys(String statement, PolicyDecision expected)
+            throws MalformedPolicyException {
+        assertThat(policy("{'Principal':'*','Action':'*'," + statement + "}")
+                        .decide(new PolicyRequest(
+                                RequestPrincipal.ANONYMOUS,
+                                "s3:GetObject",
+                                "arn:aws:s3:::photos/a",
+                                PolicyRequest.Keys.ALL,
                                 CachedConditionKeys.of(ConditionContext.NONE))))
                 .isEqualTo(expected);
     }

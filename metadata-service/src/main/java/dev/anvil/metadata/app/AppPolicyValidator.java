@@ -15,11 +15,18 @@ public final class AppPolicyValidator {
             "bucket:write",
             "bucket:delete",
             "bucket:list",
+            "bucket:snapshot",
+            "bucket:branch",
+            "bucket:merge",
+            "bucket:manage-history",
+            "bucket:purge",
             "object:*",
             "object:read",
             "object:write",
             "object:delete",
             "object:list",
+            "object:read-history",
+            "object:restore",
             "policy:*",
             "policy:grant");
 
@@ -32,7 +39,7 @@ public final class AppPolicyValidator {
         if (!ACTIONS.contains(action)) {
             throw new IllegalArgumentException(
                     "invalid action: '" + action
-                            + "' (\"*\", \"bucket:\" with create, read, write, delete, list or *, \"object:\" with read, write, delete, list or *, \"policy:grant\")");
+                            + "' (\"*\", \"bucket:\" with create, read, write, delete, list, snapshot, branch, merge, manage-history, purge or *, \"object:\" with read, write, delete, list, read-history, restore or *, \"policy:grant\")");
         }
         if (!isValidResource(resource)) {
             throw new IllegalArgumentException("invalid resource: '" + resource

@@ -35,6 +35,7 @@ final class HugeMessages implements Attack {
             "grpc.health.v1.Health/Check",
             "grpc.health.v1.Health/Watch",
             "anvil.v1.BucketService/CreateBucket",
+            "anvil.v1.HistoryService/Restore",
             "anvil.v1.ObjectService/CompleteUpload",
             "anvil.admin.v1.AdminService/ListNodes",
             "grpc.reflection.v1.ServerReflection/ServerReflectionInfo",
@@ -43,6 +44,7 @@ final class HugeMessages implements Attack {
     /** Calls between services, which need a credential that is derived from the cluster secret. */
     private static final List<String> INTERNAL_METHODS = List.of(
             "anvil.metadata.v1.ObjectCatalogue/CommitObject",
+            "anvil.v1.HistoryService/PurgeObject",
             "anvil.storage.v1.ShardService/DeleteShards",
             "anvil.membership.v1.MembershipService/GetView",
             "grpc.health.v1.Health/Check");

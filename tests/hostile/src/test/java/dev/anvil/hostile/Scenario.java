@@ -155,6 +155,7 @@ enum Scenario {
             "grpc anvil.join.v1.*",
             "grpc anvil.v1.AuthService",
             "grpc anvil.v1.BucketService",
+            "grpc anvil.v1.HistoryService",
             "grpc anvil.v1.ObjectService",
             "grpc anvil.admin.v1.AdminService"),
     FORMS_OF_APIS(

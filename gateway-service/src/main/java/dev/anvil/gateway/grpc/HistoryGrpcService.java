@@ -1,0 +1,34 @@
+package dev.anvil.gateway.grpc;
+
+import com.google.protobuf.Message;
+import dev.anvil.api.v1.HistoryServiceGrpc;
+import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.stub.ServerCalls;
+import org.springframework.stereotype.Component;
+
+/** Serves the {@link HistoryMethods} by gRPC. */
+@Component
+final class HistoryGrpcService implements BindableService, HistoryServiceGrpc.AsyncService {
+    private final HistoryMethods methods;
+
+    HistoryGrpcService(HistoryMethods methods) {
+        this.methods = methods;
+    }
+
+    @Override
+    public ServerServiceDefinition bindService() {
+        ServerServiceDefinition.Builder service =
+                ServerServiceDefinition.builder(HistoryServiceGrpc.getServiceDescriptor());
+        methods.all().forEach(method -> add(service, method));
+        return service.build();
+    }
+
+    private static <Q extends Message, A extends Message> void add(
+            ServerServiceDefinition.Builder service, HistoryMethods.Method<Q, A> method) {
+        service.addMethod(
+                method.descriptor(),
+                ServerCalls.asyncUnaryCall((request, observer) ->
+                        GrpcResponses.respond(observer, () -> method.call(ApiCaller.current(), request))));
+    }
+}
