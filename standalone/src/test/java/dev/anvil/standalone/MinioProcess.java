@@ -101,8 +101,8 @@ final class MinioProcess implements AutoCloseable {
     }
 
     @Override
-    public void close() throws InterruptedException {
+    public void close() {
         process.destroy();
-        process.waitFor();
+        var _ = process.onExit().join();
     }
 }

@@ -120,6 +120,8 @@ public final class MinioImport implements AutoCloseable {
     private final List<String> problems = new ArrayList<>();
 
     /**
+     * Creates the clients of both stores.
+     *
      * @param minio with the credentials of MinIO's root user
      * @param concurrency the number of objects that are copied at the same time
      * @param log receives lines about the progress
@@ -141,6 +143,8 @@ public final class MinioImport implements AutoCloseable {
     }
 
     /**
+     * Compares both stores and copies the differences.
+     *
      * @param only the buckets to import; empty for all
      * @param drives folders of MinIO in which to search for objects that it does not list
      */
@@ -217,7 +221,7 @@ public final class MinioImport implements AutoCloseable {
             results.add(compare(minio, anvil, bucket, prepared.get(i).hasObjectLock(), mode, hidden));
         }
         Result result = new Result(users, results, problems);
-        if (mode == Mode.FINISH_WITHOUT_MISSING || mode == Mode.FINISH && result.isEqual()) {
+        if (mode == Mode.FINISH_WITHOUT_MISSING || (mode == Mode.FINISH && result.isEqual())) {
             for (BucketSettingsImport settings : prepared) {
                 settings.finish(server);
             }

@@ -70,7 +70,7 @@ final class S3Store implements AutoCloseable {
                 }
                 return new Response<>(headers(response), new String(response.body(), StandardCharsets.UTF_8));
             } catch (IOException e) {
-                if (attempt == MAX_ATTEMPTS || e instanceof StoreFailure refused && !refused.isTemporary()) {
+                if (attempt == MAX_ATTEMPTS || (e instanceof StoreFailure refused && !refused.isTemporary())) {
                     throw e instanceof StoreFailure ? e : new IOException(endpoint + " cannot be reached: " + e, e);
                 }
                 Thread.sleep(pause);

@@ -47,6 +47,6 @@ final class StoreFailure extends IOException {
     }
 
     boolean isTemporary() {
-        return status == TOO_MANY_REQUESTS || status >= SERVER_ERROR && status != NOT_IMPLEMENTED;
+        return status == TOO_MANY_REQUESTS || (status >= SERVER_ERROR && status != NOT_IMPLEMENTED);
     }
 }
