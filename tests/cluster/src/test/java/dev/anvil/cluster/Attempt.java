@@ -52,6 +52,12 @@ final class Attempt {
         boolean isKnown() {
             return !version.equals(UNKNOWN_VERSION);
         }
+
+        /** Long keys would make the messages unreadable. */
+        @Override
+        public String toString() {
+            return "%s/%.20s (version %s)".formatted(bucket, key, version);
+        }
     }
 
     private final long number;

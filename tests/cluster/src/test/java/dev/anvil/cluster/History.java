@@ -28,7 +28,8 @@ import java.util.function.LongSupplier;
  *
  * <p>Each property of a version or bucket is a register. Its last value comes from a request that had not ended before
  * another successful one began. Sites that replicate to each other share the properties of versions, except access
- * control lists and deletions of single versions. These may only prevent that another site receives the version.
+ * control lists and deletions of single versions. These may only prevent that another site receives the version or its
+ * changes.
  */
 final class History {
     private static final String COMPLIANCE = "COMPLIANCE";
@@ -158,7 +159,7 @@ final class History {
         return changes;
     }
 
-    private static boolean isPossible(String name, String value, List<Attempt> writes, String site) {
+    private boolean isPossible(String name, String value, List<Attempt> writes, String site) {
         if (name.equals(RETENTION)
                 && (value.startsWith(COMPLIANCE)
                         || writes.stream().anyMatch(write -> isDone(write, site) && isCompliance(write)))) {
@@ -180,11 +181,17 @@ final class History {
         return write.value(RETENTION).startsWith(COMPLIANCE);
     }
 
-    /** The deletion of a version at another site has no certain effect here. */
-    private static boolean isDone(Attempt write, String site) {
+    /** A site does not send what it has deleted for good, and its deletions have no certain effect elsewhere. */
+    private boolean isDone(Attempt write, String site) {
         return write.outcome() == Outcome.DONE
-                && (write.site().equals(site) || !write.isDeletionOfVersion())
-                && write.target().isKnown();
+                && write.target().isKnown()
+                && (write.site().equals(site) || !mayBeDeleted(write.target(), write.site()));
+    }
+
+    private boolean mayBeDeleted(Target version, String site) {
+        return byTarget.getOrDefault(version, List.of()).stream()
+                .anyMatch(
+                        change -> change.isDeletionOfVersion() && change.site().equals(site));
     }
 
     private static boolean isValue(Attempt write, String name, String value) {

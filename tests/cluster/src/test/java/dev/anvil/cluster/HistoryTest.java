@@ -68,6 +68,20 @@ class HistoryTest {
     }
 
     @Test
+    void changesOfADeletedVersionNeedNotReachAnotherSite() {
+        change("a", VERSION, CONTENT, "0").with(TAGS, ABSENT);
+        change("b", VERSION, TAGS, "n1");
+        change("a", VERSION, TAGS, "n2");
+        State withoutLastChange = state("b", found(VERSION, CONTENT, "0", TAGS, "n1"));
+        assertThat(contradictions(withoutLastChange)).hasSize(1);
+        change("a", VERSION, CONTENT, ABSENT);
+        assertThat(contradictions(withoutLastChange)).isEmpty();
+        assertThat(contradictions(state("b", found(VERSION, CONTENT, "0", TAGS, ABSENT))))
+                .as("its own change")
+                .hasSize(1);
+    }
+
+    @Test
     void lostLocksAreFound() {
         change("a", VERSION, CONTENT, "0").with(LEGAL_HOLD, "OFF").with(RETENTION, ABSENT);
         change("a", VERSION, LEGAL_HOLD, "ON");

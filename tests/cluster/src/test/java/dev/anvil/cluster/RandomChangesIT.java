@@ -8,11 +8,13 @@ import dev.anvil.cluster.History.State;
 import dev.anvil.gateway.s3.ResourceLevel;
 import dev.anvil.gateway.s3.S3Operation;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -23,16 +25,18 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
- * Clients request random changes of every kind on a few keys, while processes, connections and databases fail. Then the
- * state of each site must be possible after the acknowledged changes. A round takes about a minute; {@code
- * -Danvil.campaign.seconds} sets the time for all rounds.
+ * Clients request random changes of every kind on a few keys, while processes, connections and databases fail and a
+ * disk is full. Then the state of each site must be possible after the acknowledged changes. A round takes about a
+ * minute; {@code -Danvil.campaign.seconds} sets the time for all rounds.
  */
 @EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
 class RandomChangesIT {
     private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("anvil.campaign.seconds", 60));
     private static final Duration PATIENCE = Duration.ofSeconds(100);
     private static final int CLIENTS_PER_SITE = 3;
-    private static final int FAULTS = 4;
+
+    /** Random clients do not use it. */
+    private static final String OTHER_BUCKET = "other";
 
     @TempDir
     static Path folder;
@@ -76,6 +80,21 @@ class RandomChangesIT {
             suite.signal("STOP");
             LockSupport.parkNanos(time.toNanos());
             suite.signal("CONT");
+        }
+
+        void setDiskFull(boolean full) {
+            new RegionalDatabase(suite).setDiskFull(full);
+            Waiting.until("the site has noticed that its disk is full: " + full, PATIENCE, () -> isDiskFull() == full);
+        }
+
+        private boolean isDiskFull() {
+            try {
+                return requests.send("PUT", OTHER_BUCKET, "probe", "", new byte[0])
+                                .status()
+                        == RandomClient.FULL;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         StateReader reader() {
@@ -136,6 +155,7 @@ class RandomChangesIT {
     void siteKeepsWhatItAcknowledges() throws IOException {
         try (Site site = new Site("single")) {
             List<Site> sites = List.of(site);
+            create(site, OTHER_BUCKET);
             requireNotImplemented(site);
             repeat((round, history) -> {
                 List<String> buckets = List.of(
@@ -154,6 +174,11 @@ class RandomChangesIT {
                             database.setClockAhead("0");
                         },
                         load -> {
+                            site.setDiskFull(true);
+                            load.awaitRounds(200);
+                            site.setDiskFull(false);
+                        },
+                        load -> {
                             RegionalDatabase database = new RegionalDatabase(site.suite);
                             long began = System.nanoTime();
                             database.backUp();
@@ -168,13 +193,11 @@ class RandomChangesIT {
     }
 
     private static void requireNotImplemented(Site site) throws IOException {
-        String bucket = "not-implemented";
-        create(site, bucket);
         for (S3Operation operation : Change.NOT_SUPPORTED) {
             String key = operation.level() == ResourceLevel.OBJECT ? "key" : "";
             String query = operation.subResource().orElseThrow();
             assertThat(site.requests
-                            .send(operation.method().name(), bucket, key, query, new byte[0])
+                            .send(operation.method().name(), OTHER_BUCKET, key, query, new byte[0])
                             .status())
                     .as("status of %s: supported operations need an entry in Change", operation)
                     .isEqualTo(501);
@@ -209,11 +232,13 @@ class RandomChangesIT {
             Site site = sites.get(i % sites.size());
             clients.add(new RandomClient(site.name, site.requests, history, buckets, new Random(random.nextLong())));
         }
+        List<Fault> shuffled = new ArrayList<>(faults);
+        Collections.shuffle(shuffled, random);
         try (ClientLoad load = ClientLoad.start(
                 clients.size(), (client, _) -> clients.get(client).changeSomething())) {
-            for (int i = 0; i < FAULTS; i++) {
+            for (Fault fault : shuffled) {
                 load.awaitRounds(100 + random.nextInt(200));
-                oneOf(faults).happen(load);
+                fault.happen(load);
             }
             load.awaitRounds(100);
             assertThat(load.failures()).isEmpty();

@@ -43,6 +43,9 @@ final class RandomClient {
     static final String UNVERSIONED = "unversioned";
     static final String SUSPENDABLE = "suspendable";
 
+    /** The status of changes that are refused because a disk is full. */
+    static final int FULL = 507;
+
     private static final byte[] NOTHING = {};
     private static final int[] SIZES = {0, 1, 100, 5_000, 60_000, 70_000, 300_000};
     private static final int PART = 5 << 20;
@@ -96,7 +99,8 @@ final class RandomClient {
         attempt.end(Outcome.UNKNOWN);
         Response response = requests.send(
                 method, attempt.target().bucket(), attempt.target().key(), query, body, headers);
-        boolean failed = response.status() >= 500 || response.text().contains("<Error>") && response.status() < 300;
+        boolean failed = (response.status() >= 500 && response.status() != FULL)
+                || (response.text().contains("<Error>") && response.status() < 300);
         attempt.end(failed ? Outcome.UNKNOWN : response.status() < 300 ? Outcome.DONE : Outcome.REFUSED);
         return response;
     }

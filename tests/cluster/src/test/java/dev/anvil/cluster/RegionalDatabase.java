@@ -55,6 +55,14 @@ final class RegionalDatabase {
                         + "' $$");
     }
 
+    /** Reports a nearly full file system, as {@code anvil up} does. */
+    void setDiskFull(boolean full) {
+        execute(
+                name,
+                full ? "alter system set anvil.disk_full = 'on'" : "alter system reset anvil.disk_full",
+                "select pg_reload_conf()");
+    }
+
     private String endConnections() {
         return "select pg_terminate_backend(pid, 10000) from pg_stat_activity where datname = '" + name + "'";
     }
