@@ -62,3 +62,5 @@ anvil:
     commit-age: ${ANVIL_COMMIT_AGE:24h}
     sweep-age: ${ANVIL_SWEEP_AGE:48h}
     reclaim-delay: ${ANVIL_RECLAIM_DELAY:30s}
+  history:
+    retention: ${ANVIL_HISTORY_RETENTION:24h}

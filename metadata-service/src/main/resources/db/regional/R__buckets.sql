@@ -1,17 +1,27 @@
 drop function if exists close_bucket(uuid, interval);
 drop function if exists abort_next_upload(uuid, interval);
 
--- Closes a bucket for good if it has no version and no delete marker. As in S3, uploads do not keep a bucket: the
+-- Closes a bucket if it has no version and no delete marker. As in S3, uploads do not keep a bucket: the
 -- caller aborts them afterwards. Every commit holds the bucket's lock shared, so it is either finished before or
 -- refused afterwards.
 create or replace function close_bucket(p_bucket uuid) returns boolean
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+declare
+    b bucket;
 begin
     perform lock_bucket_exclusively(p_bucket);
-    perform from object_version where bucket_id = p_bucket and latest limit 1;
-    if found then
+    select * into b from bucket where bucket_id = p_bucket and not closed;
+    if not found then
+        return true;
+    elsif b.layered and exists (select from list_layers(p_bucket, null, '', '', '', 1, 20000))
+            or b.base_id is null and exists (select from object_version where bucket_id = p_bucket and latest) then
         return false;
     end if;
+    perform require_no_dependants(p_bucket);
+    if b.base_id is not null then
+        perform discard_bucket(p_bucket);
+    end if;
+    delete from snapshot_schedule where bucket_id = p_bucket;
     update bucket set closed = true where bucket_id = p_bucket;
     return true;
 end $$;
@@ -52,6 +62,9 @@ create or replace function set_versioning(p_bucket uuid, p_versioning smallint) 
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 begin
     perform lock_bucket_exclusively(p_bucket);
+    if p_versioning <> 0 and exists (select from bucket where bucket_id = p_bucket and base_id is not null) then
+        perform refuse('INVALID_BUCKET_STATE', 'a branch cannot have versioning; its history keeps earlier objects');
+    end if;
     update bucket set versioning = p_versioning where bucket_id = p_bucket and not closed;
     return found;
 end $$;

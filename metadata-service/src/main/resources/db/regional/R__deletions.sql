@@ -1,8 +1,8 @@
 -- DeleteObject: with a version id it deletes that version for good. Without one it adds a delete marker, or deletes the
 -- object where the bucket never had versioning.
 --
--- With p_in_batch it never waits for a blob, because other transactions may wait for the blobs of the deletions before
--- it. Its outcome is then BUSY, and nothing has changed.
+-- With p_in_batch it never waits for a blob, as settling a key would, because other transactions may wait for the keys
+-- of the deletions before it. Its outcome is then BUSY, and nothing has changed.
 --
 -- p_original is the time of the delete marker that p_marker names, if the new one is a replica of it. With p_restores
 -- it is stored even if it was deleted for good. Without p_event webhooks are not notified.
@@ -21,17 +21,28 @@ create or replace function delete_object(
 #variable_conflict use_column
 declare
     versioning smallint;
+    layered boolean;
+    branch boolean;
+    cut timestamptz;
+    changed timestamptz;
+    -- Lifecycles, unlike clients, state a time with milliseconds.
+    by_client boolean := p_event and coalesce(date_trunc('second', p_if_unmodified_since) = p_if_unmodified_since, true);
     present object_version;
     gone object_version;
     fresh object_version;
     heir object_version;
-    dropped uuid[];
 begin
     perform lock_bucket(p_bucket), pg_advisory_xact_lock(name_hash(p_bucket, p_key));
-    select b.versioning into versioning from bucket b where b.bucket_id = p_bucket and not b.closed;
+    select b.versioning, b.layered, b.base_id is not null, b.cut into versioning, layered, branch, cut
+    from bucket b where b.bucket_id = p_bucket and not b.closed;
     if not found then
         outcome := 'NO_SUCH_BUCKET';
         return;
+    elsif layered and p_in_batch then
+        outcome := 'BUSY';
+        return;
+    elsif layered then
+        perform settle_key(p_bucket, p_key);
     end if;
     if p_original is not null and versioning <> 1 then
         outcome := 'INVALID_BUCKET_STATE';
@@ -44,7 +55,9 @@ begin
     outcome := 'OK';
     select * into present from object_version o where o.bucket_id = p_bucket and o.key = p_key and o.latest;
     gone := present;
-    if p_version is not null and present.version_id is distinct from p_version then
+    if branch and present.delete_marker then
+        return;
+    elsif p_version is not null and present.version_id is distinct from p_version then
         gone := null;
         select * into gone from object_version o
         where o.bucket_id = p_bucket and o.key = p_key and o.version_id = p_version and not o.latest;
@@ -76,18 +89,15 @@ begin
             return;
         end if;
     end if;
-    if p_in_batch and (versioning <> 1 or p_version is not null) then
-        perform from blob b where b.blob_id = gone.blob_id for update skip locked;
-        -- With suspended versioning, the delete marker replaces a version that is not known here.
-        if gone.blob_id is not null and not found or gone.part_count > 0 or versioning = 2 then
-            outcome := 'BUSY';
-            return;
-        end if;
-    end if;
-    if p_version is null and versioning <> 0 then
-        fresh.bucket_id := p_bucket;
-        fresh.key := p_key;
-        fresh.commit_id := p_marker;
+    if branch and gone.key is not null then
+        -- The marker hides the object of the bucket from which the branch was created.
+        perform place_version(
+            versioning, present, delete_marker_of(p_bucket, p_key, gen_random_uuid()), '{}', '{}', p_reclaim_delay);
+        version_id := gone.version_id;
+        existed := true;
+        return;
+    elsif p_version is null and versioning <> 0 then
+        fresh := delete_marker_of(p_bucket, p_key, p_marker);
         if p_original is not null then
             fresh.commit_id := gen_random_uuid();
             fresh.version_id := p_marker;
@@ -100,11 +110,6 @@ begin
                 return;
             end if;
         end if;
-        fresh.size := 0;
-        fresh.part_count := 0;
-        fresh.delete_marker := true;
-        fresh.copied := false;
-        fresh.etag := '';
         fresh := place_version(versioning, present, fresh, '{}', '{}', p_reclaim_delay);
         version_id := fresh.version_id;
         delete_marker := true;
@@ -143,15 +148,13 @@ begin
         delete from object_version o
         where o.bucket_id = p_bucket and o.key = p_key and o.ordinal = gone.ordinal and not o.latest;
     end if;
-    dropped := remove_version_references(gone);
-    perform change_references('{}', dropped, p_reclaim_delay);
+    changed := next_time(cut, gone.since);
+    perform add_to_history(gone, changed);
     if p_event then
         perform add_event(gone, true);
     end if;
-    -- Lifecycles delete millions of versions at a time, and would delete a version that returns again. Unlike clients,
-    -- they state a time with milliseconds.
-    if versioned and p_event
-            and coalesce(date_trunc('second', p_if_unmodified_since) = p_if_unmodified_since, true) then
+    -- Lifecycles delete millions of versions at a time, and would delete a version that returns again.
+    if versioned and by_client then
         perform note_deleted_version(gone);
     end if;
     perform note_usage(
@@ -161,7 +164,10 @@ begin
             else 0 end,
         -(not gone.delete_marker)::integer,
         -gone.size,
-        0);
+        0,
+        gone.size,
+        changed,
+        (by_client and not gone.delete_marker)::integer);
 end $$;
 
 -- Deletes several objects in one transaction, each as if it was deleted alone. As in commit_objects, none of them waits
@@ -177,12 +183,62 @@ create or replace function delete_objects(
 ) returns table (
     place integer, outcome text, version_id uuid, delete_marker boolean, existed boolean, versioned boolean
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+#variable_conflict use_column
 declare
     alone boolean := cardinality(p_buckets) = 1;
+    locked boolean[] := '{true}';
+    done integer[] := '{}';
+    b bucket;
+    batch_time timestamptz;
 begin
+    if alone then
+        perform lock_bucket(p_buckets[1]), pg_advisory_xact_lock(name_hash(p_buckets[1], p_keys[1]));
+    else
+        locked := array(select try_lock_key(id, key) from unnest(p_buckets, p_keys) as one (id, key));
+    end if;
+    -- The commonest case is one statement for all deletions of a bucket: an uploaded object, without versioning and
+    -- conditions. A key is deleted here only if no earlier deletion of the batch names it, so that their order stays.
+    for b in
+        select * from bucket
+        where bucket_id = any (p_buckets) and versioning = 0 and notifications is null and not layered and not closed
+    loop
+        batch_time := next_time(b.cut, null);
+        for place in
+            with gone as (
+                delete from object_version o
+                where o.bucket_id = b.bucket_id and o.latest and not o.copied and o.size > 0 and not is_held(o, false)
+                    and o.key = any (array(
+                        select p_keys[i] from generate_subscripts(p_keys, 1) as i
+                        where locked[i] and p_buckets[i] = b.bucket_id and array_position(p_keys, p_keys[i]) = i
+                            and num_nonnulls(
+                                p_versions[i], p_if_match[i], p_if_unmodified_since[i], p_if_size[i],
+                                p_originals[i]) = 0))
+                returning o::object_version as version, o.key, o.size,
+                    greatest(batch_time, o.since + interval '1 microsecond') as until
+            ), kept as (
+                insert into object_history (bucket_id, since, until, key, version)
+                select b.bucket_id, since_of(version), until, key, version from gone
+            ), counted as (
+                insert into usage_delta (
+                    bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed)
+                select b.bucket_id, -count(*), -count(*), -sum(size), 0, sum(size), max(until), count(*)
+                from gone having count(*) > 0
+            )
+            select array_position(p_keys, key) from gone
+        loop
+            outcome := 'OK';
+            version_id := null_version();
+            delete_marker := false;
+            existed := true;
+            versioned := false;
+            done := done || place;
+            return next;
+        end loop;
+    end loop;
     for i in 1 .. cardinality(p_buckets) loop
+        continue when i = any (done);
         place := i;
-        if alone or try_lock_key(p_buckets[i], p_keys[i]) then
+        if locked[i] then
             select d.* into outcome, version_id, delete_marker, existed, versioned
             from delete_object(
                 p_buckets[i], p_keys[i], p_versions[i], p_markers[i], p_if_match[i], p_if_unmodified_since[i],

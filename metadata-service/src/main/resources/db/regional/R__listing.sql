@@ -38,6 +38,22 @@ begin
     return left(p_key, length(p_prefix) + at - 1 + length(p_delimiter));
 end $$;
 
+-- If a page ends among the deleted keys below a common prefix that is not listed yet, the key in its last row is
+-- followed by this suffix: the next page continues after this key instead of after the common prefix. It consists of
+-- U+10FFFF, which is no character, and U+0001, so that no text of a client ends with it by chance.
+create or replace function within_prefix() returns text language sql immutable parallel safe
+as $$ select chr(1114111) || chr(1) || chr(1114111) || chr(1) || chr(1114111) $$;
+
+-- The value of p_after for the page that follows a key or a common prefix.
+create or replace function continuation_after(p_key text, p_within_prefix boolean) returns text
+language sql immutable parallel safe
+as $$
+    select p_key || case
+        when p_within_prefix then within_prefix()
+        when right(p_key, length(within_prefix())) = within_prefix() then chr(1)
+        else '' end
+$$;
+
 -- The least key of the page that follows p_after. If p_after is a common prefix or a key below one, all keys below it
 -- are skipped.
 create or replace function page_start(p_prefix text, p_delimiter text, p_after text) returns text
@@ -46,7 +62,9 @@ declare
     start text collate "C" := case when p_after = '' then '' else p_after || chr(1) end;
     common text := common_prefix(p_after, p_prefix, p_delimiter);
 begin
-    if common is not null then
+    if right(p_after, length(within_prefix())) = within_prefix() then
+        start := left(p_after, -length(within_prefix())) || chr(1);
+    elsif common is not null then
         start := after_prefix(common);
     end if;
     return greatest(start, p_prefix collate "C");
@@ -55,10 +73,7 @@ end $$;
 -- ListObjects. kind: 0 an object, 1 a common prefix, 2 the end of a page that another one follows, with the value of
 -- p_after for it.
 --
--- Delete markers are not listed. A page ends after p_scan of them, even if it is empty then. If it ends among the
--- delete markers below a common prefix that is not listed yet, the key in its last row is followed by a suffix
--- (within_prefix): the next page continues after this key instead of after the common prefix. The suffix consists of
--- U+10FFFF, which is no character, and U+0001, so that no text of a client ends with it by chance.
+-- Delete markers are not listed. A page ends after p_scan of them, even if it is empty then.
 --
 -- There are two ways to read on, and one statement has both. While common prefixes follow each other, each step of the
 -- recursion reads some keys and the next one seeks past all keys below the last common prefix. One statement does all
@@ -75,11 +90,7 @@ set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bit
 set jit = off as $$
 #variable_conflict use_column
 declare
-    within_prefix constant text := chr(1114111) || chr(1) || chr(1114111) || chr(1) || chr(1114111);
-    suffix constant integer := length(within_prefix);
-    start text collate "C" := case when right(p_after, suffix) = within_prefix
-        then greatest(left(p_after, -suffix) || chr(1), p_prefix collate "C")
-        else page_start(p_prefix, p_delimiter, p_after) end;
+    start text collate "C" := page_start(p_prefix, p_delimiter, p_after);
     beyond text collate "C" := after_prefix(p_prefix);
     behind text collate "C" := after_prefix(p_delimiter);
     skipped integer := length(p_prefix);
@@ -97,6 +108,10 @@ declare
     found_entries integer := 0;
     passed_over integer := 0;
 begin
+    if exists (select from bucket b where b.bucket_id = p_bucket and (b.layered or b.closed)) then
+        return query select * from list_layers(p_bucket, null, p_prefix, p_delimiter, p_after, p_limit, p_scan);
+        return;
+    end if;
     while more loop
         more := false;
         for o in
@@ -157,16 +172,13 @@ begin
                 passed_over := passed_over + 1;
                 if passed_over >= p_scan then
                     kind := 2;
-                    key := o.key || case
-                        when o.at > 0 then within_prefix
-                        when right(o.key, suffix) = within_prefix then chr(1)
-                        else '' end;
+                    key := continuation_after(o.key, o.at > 0);
                     return next;
                     return;
                 end if;
             elsif found_entries = p_limit then
                 kind := 2;
-                key := last;
+                key := continuation_after(last, false);
                 return next;
                 return;
             else
@@ -180,7 +192,7 @@ begin
                 checksums := o.checksums;
                 storage_class := o.class;
                 return next;
-                last := key || case when right(key, suffix) = within_prefix then chr(1) else '' end;
+                last := key;
                 known := case when o.at > 0 then key end;
                 if o.at > 0 and not walking then
                     start := left(o.key, skipped + o.at - 1) || behind;
@@ -202,8 +214,10 @@ end $$;
 -- ListObjectVersions: versions and delete markers by key, the newest first. Every key has a latest version; older ones
 -- are read only for keys whose latest ordinal is even. kind is that of list_objects; the row of the end has the
 -- markers of the next page.
+drop function if exists list_versions(uuid, text, text, text, uuid, integer);
 create or replace function list_versions(
-    p_bucket uuid, p_prefix text, p_delimiter text, p_key_marker text, p_version_marker uuid, p_limit integer
+    p_bucket uuid, p_prefix text, p_delimiter text, p_key_marker text, p_version_marker uuid, p_limit integer,
+    p_at text default null
 ) returns table (
     kind integer, key text, version_id uuid, latest boolean, delete_marker boolean, size bigint, etag text,
     modified timestamptz, checksums jsonb, storage_class text
@@ -222,7 +236,21 @@ declare
     v record;
     found_entries integer := 0;
     jumped boolean := p_limit > 0;
+    b bucket;
 begin
+    select * into b from bucket where bucket_id = p_bucket;
+    if p_at is not null or b.closed or b.layered and b.versioning = 0 then
+        return query
+            select l.kind, l.key, case when l.kind = 0 then l.version_id end, true, false, l.size, l.etag, l.modified,
+                l.checksums, l.storage_class
+            from list_layers(p_bucket, p_at, p_prefix, p_delimiter, p_key_marker, p_limit, 20000) l;
+        return;
+    elsif b.published is not null and exists (
+            select from object_version s
+            where s.bucket_id = b.change_id and s.latest and s.key >= greatest(p_prefix, p_key_marker collate "C")
+                and s.key < beyond) then
+        perform refuse('CATALOGUE_AWAY', 'the versions of a restore or a merge are still being stored: try again');
+    end if;
     if p_version_marker is not null and starts_with(p_key_marker, p_prefix) then
         -- The page begins within a key. If the marker's version was deleted meanwhile, all versions of the key are
         -- listed again.

@@ -6,6 +6,13 @@
 -- calls are planned under the same settings.
 --
 -- A function that refuses a request returns the reason in `outcome`, a name of ErrorReason, and has changed nothing.
+-- Those that are called rarely use `refuse` instead.
+
+-- Ends the transaction with a reason, which is a name of RefusalReason, and a message for the client.
+create or replace function refuse(p_reason text, p_message text default '') returns void language plpgsql stable as $$
+begin
+    raise exception using errcode = 'AN002', message = p_message, hint = p_reason;
+end $$;
 
 create or replace function null_version() returns uuid language sql immutable parallel safe
 as $$ select '00000000-0000-0000-0000-000000000000'::uuid $$;
@@ -36,6 +43,10 @@ begin
         perform pg_advisory_xact_lock_shared(name);
     end if;
 end $$;
+
+-- Held by the expiry of the bucket's history, which several processes may start at the same time.
+create or replace function lock_history(p_bucket uuid) returns void language sql volatile
+as $$ select pg_advisory_xact_lock(uuid_hash_extended(p_bucket, 3)) $$;
 
 create or replace function name_hash(p_bucket uuid, p_name text) returns bigint language sql immutable parallel safe
 as $$ select hashtextextended(p_name collate "C", uuid_hash_extended(p_bucket, 1)) $$;

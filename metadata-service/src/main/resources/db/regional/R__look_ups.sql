@@ -65,18 +65,20 @@ begin
 end $$;
 
 -- The parts of a multipart object after a number; no rows for other objects.
-create or replace function describe_parts(p_bucket uuid, p_key text, p_version uuid, p_after integer, p_limit integer)
-returns table (part_number integer, size bigint, etag text, checksums jsonb) language plpgsql stable
+drop function if exists describe_parts(uuid, text, uuid, integer, integer);
+create or replace function describe_parts(
+    p_bucket uuid, p_key text, p_version uuid, p_after integer, p_limit integer, p_at text default null
+) returns table (part_number integer, size bigint, etag text, checksums jsonb) language plpgsql stable
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
 declare
     o object_version;
 begin
-    o := find_version(p_bucket, p_key, p_version);
+    o := visible_version(p_bucket, p_at, p_key, p_version);
     return query
         select p.part_number, p.size, p.etag, p.checksums
         from version_part p
-        where p.bucket_id = p_bucket and p.commit_id = o.commit_id and p.part_number > p_after
+        where p.bucket_id = o.bucket_id and p.commit_id = o.commit_id and p.part_number > p_after
         order by p.part_number
         limit p_limit;
 end $$;

@@ -130,6 +130,7 @@ declare
     pending bigint;
 begin
     select b.versioning into versioning from bucket b where b.bucket_id = p_bucket;
+    perform settle_key(p_bucket, p_key);
     select * into present from object_version o where o.bucket_id = p_bucket and o.key = p_key and o.latest;
     select u.key, u.attributes, u.tags, u.extras into fresh.key, fresh.attributes, fresh.tags, extras
     from upload u where u.bucket_id = p_bucket and u.upload_id = p_upload;

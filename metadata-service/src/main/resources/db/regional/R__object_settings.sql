@@ -71,21 +71,29 @@ begin
     return merged;
 end $$;
 
--- Stores the tags and the object lock of an existing version. The caller holds the lock of the key.
-create or replace function store_settings(p_changed object_version) returns void
+drop function if exists store_settings(object_version);
+
+-- Stores the tags, the attributes and the object lock of an existing version. The caller holds the lock of the key.
+create or replace function store_settings(p_stored object_version, p_changed object_version) returns void
 language plpgsql as $$
 begin
+    -- Locks protect a version and are no part of its state.
+    if not is_same_state(p_stored, p_changed) then
+        p_changed.since := keep_former_settings(p_stored);
+    end if;
     if p_changed.latest then
         update object_version set
             tags = p_changed.tags, tags_changed = p_changed.tags_changed, retention_mode = p_changed.retention_mode,
             retain_until = p_changed.retain_until, retention_changed = p_changed.retention_changed,
-            legal_hold = p_changed.legal_hold, legal_hold_changed = p_changed.legal_hold_changed
+            legal_hold = p_changed.legal_hold, legal_hold_changed = p_changed.legal_hold_changed,
+            attributes = p_changed.attributes, since = p_changed.since
         where bucket_id = p_changed.bucket_id and key = p_changed.key and latest;
     else
         update object_version set
             tags = p_changed.tags, tags_changed = p_changed.tags_changed, retention_mode = p_changed.retention_mode,
             retain_until = p_changed.retain_until, retention_changed = p_changed.retention_changed,
-            legal_hold = p_changed.legal_hold, legal_hold_changed = p_changed.legal_hold_changed
+            legal_hold = p_changed.legal_hold, legal_hold_changed = p_changed.legal_hold_changed,
+            attributes = p_changed.attributes, since = p_changed.since
         where bucket_id = p_changed.bucket_id and key = p_changed.key and version_id = p_changed.version_id
             and not latest;
     end if;
@@ -107,6 +115,7 @@ declare
     merged object_version;
 begin
     perform lock_bucket(p_bucket), pg_advisory_xact_lock(name_hash(p_bucket, p_key));
+    perform settle_key(p_bucket, p_key);
     stored := find_version(p_bucket, p_key, p_version);
     if stored.key is null then
         outcome := 'NO_SUCH_VERSION';
@@ -127,7 +136,7 @@ begin
         return;
     end if;
     if merged is distinct from stored then
-        perform store_settings(merged);
+        perform store_settings(stored, merged);
     end if;
     outcome := 'OK';
     version_id := stored.version_id;
@@ -145,6 +154,7 @@ create or replace function tag_object(
 #variable_conflict use_column
 declare
     found_version object_version;
+    changed object_version;
 begin
     perform lock_bucket(p_bucket), pg_advisory_xact_lock(name_hash(p_bucket, p_key));
     perform from bucket b where b.bucket_id = p_bucket and not b.closed;
@@ -152,6 +162,7 @@ begin
         outcome := 'NO_SUCH_BUCKET';
         return;
     end if;
+    perform settle_key(p_bucket, p_key);
     found_version := find_version(p_bucket, p_key, p_version);
     if found_version.key is null then
         outcome := case when p_version is null then 'NO_SUCH_KEY' else 'NO_SUCH_VERSION' end;
@@ -163,9 +174,10 @@ begin
         outcome := 'CONFLICT';
         return;
     end if;
-    found_version.tags := p_tags;
-    found_version.tags_changed := time_of_change(found_version.tags_changed);
-    perform store_settings(found_version);
+    changed := found_version;
+    changed.tags := p_tags;
+    changed.tags_changed := time_of_change(found_version.tags_changed);
+    perform store_settings(found_version, changed);
     -- Also if they are the same as before: other tags, set earlier at another site, may still arrive.
     perform add_unreplicated_version(found_version, true, true);
     outcome := 'OK';
@@ -185,7 +197,7 @@ create or replace function put_object_acl(
 #variable_conflict use_column
 declare
     found_version object_version;
-    changed jsonb;
+    changed object_version;
 begin
     perform lock_bucket(p_bucket), pg_advisory_xact_lock(name_hash(p_bucket, p_key));
     perform from bucket b where b.bucket_id = p_bucket and not b.closed;
@@ -193,6 +205,7 @@ begin
         outcome := 'NO_SUCH_BUCKET';
         return;
     end if;
+    perform settle_key(p_bucket, p_key);
     found_version := find_version(p_bucket, p_key, p_version);
     if found_version.key is null then
         outcome := case when p_version is null then 'NO_SUCH_KEY' else 'NO_SUCH_VERSION' end;
@@ -204,16 +217,12 @@ begin
         outcome := 'CONFLICT';
         return;
     end if;
-    changed := case
-        when p_acl = '' then found_version.attributes - 'acl'
-        else coalesce(found_version.attributes, '{}') || jsonb_build_object('acl', p_acl) end;
-    if found_version.latest then
-        update object_version o set attributes = nullif(changed, '{}')
-        where o.bucket_id = p_bucket and o.key = p_key and o.latest;
-    else
-        update object_version o set attributes = nullif(changed, '{}')
-        where o.bucket_id = p_bucket and o.key = p_key and o.version_id = found_version.version_id and not o.latest;
-    end if;
+    changed := found_version;
+    changed.attributes := nullif(
+        case when p_acl = '' then found_version.attributes - 'acl'
+            else coalesce(found_version.attributes, '{}') || jsonb_build_object('acl', p_acl) end,
+        '{}');
+    perform store_settings(found_version, changed);
     outcome := 'OK';
     version_id := found_version.version_id;
 end $$;
@@ -235,6 +244,7 @@ begin
         outcome := 'NO_SUCH_BUCKET';
         return;
     end if;
+    perform settle_key(p_bucket, p_key);
     v := find_version(p_bucket, p_key, p_version);
     if v.key is null then
         outcome := case when p_version is null then 'NO_SUCH_KEY' else 'NO_SUCH_VERSION' end;
@@ -257,7 +267,7 @@ begin
         v.legal_hold := p_legal_hold;
         v.legal_hold_changed := time_of_change(v.legal_hold_changed);
     end if;
-    perform store_settings(v), add_unreplicated_version(v, true, true);
+    perform store_settings(v, v), add_unreplicated_version(v, true, true);
     outcome := 'OK';
     version_id := v.version_id;
 end $$;

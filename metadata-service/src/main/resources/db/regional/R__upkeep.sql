@@ -1,10 +1,15 @@
--- Records a change of a bucket's usage.
+drop function if exists note_usage(uuid, bigint, bigint, bigint, bigint);
+
+-- Records a change of a bucket's usage. The parameters are the columns of usage_delta.
 create or replace function note_usage(
-    p_bucket uuid, p_objects bigint, p_versions bigint, p_bytes bigint, p_pending_bytes bigint
+    p_bucket uuid, p_objects bigint, p_versions bigint, p_bytes bigint, p_pending_bytes bigint,
+    p_history_bytes bigint default 0, p_changed timestamptz default null, p_removed integer default 0
 ) returns void language plpgsql as $$
 begin
-    if p_objects <> 0 or p_versions <> 0 or p_bytes <> 0 or p_pending_bytes <> 0 then
-        insert into usage_delta values (p_bucket, p_objects, p_versions, p_bytes, p_pending_bytes);
+    if (p_objects, p_versions, p_bytes, p_pending_bytes, p_history_bytes) <> (0, 0, 0, 0, 0)
+            or p_changed is not null then
+        insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed)
+        values (p_bucket, p_objects, p_versions, p_bytes, p_pending_bytes, p_history_bytes, p_changed, p_removed);
     end if;
 end $$;
 
@@ -19,16 +24,31 @@ begin
         delete from usage_delta
         where ctid = any (array(select ctid from usage_delta limit p_limit for update skip locked))
         returning *
+    ), counted as (
+        -- Staged rows and discarded buckets have no usage.
+        select * from taken where bucket_id in (
+            select bucket_id from bucket
+            where bucket_id = any (array(select distinct bucket_id from taken)) and not discarded)
     ), added as (
-        insert into bucket_usage (bucket_id, objects, versions, bytes, pending_bytes)
-        select bucket_id, sum(objects), sum(versions), sum(bytes), sum(pending_bytes)
-        from taken group by bucket_id order by bucket_id
+        insert into bucket_usage as u (
+            bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes, changed)
+        select bucket_id, sum(objects), sum(versions), sum(bytes), sum(pending_bytes), sum(history_bytes),
+            sum(snapshot_bytes), max(changed)
+        from counted group by bucket_id order by bucket_id
         on conflict (bucket_id) do update set
-            objects = bucket_usage.objects + excluded.objects,
-            versions = bucket_usage.versions + excluded.versions,
-            bytes = bucket_usage.bytes + excluded.bytes,
-            pending_bytes = bucket_usage.pending_bytes + excluded.pending_bytes
-        returning 1
+            objects = u.objects + excluded.objects,
+            versions = u.versions + excluded.versions,
+            bytes = u.bytes + excluded.bytes,
+            pending_bytes = u.pending_bytes + excluded.pending_bytes,
+            history_bytes = u.history_bytes + excluded.history_bytes,
+            snapshot_bytes = u.snapshot_bytes + excluded.snapshot_bytes,
+            changed = greatest(u.changed, excluded.changed)
+    ), removals as (
+        insert into removal_count as r
+        select bucket_id, date_trunc('minute', changed), min(changed), sum(removed)
+        from counted where removed > 0 group by 1, 2 order by 1, 2
+        on conflict (bucket_id, minute) do update set
+            first_change = least(r.first_change, excluded.first_change), objects = r.objects + excluded.objects
     )
     select count(*) into folded from taken;
     return folded;

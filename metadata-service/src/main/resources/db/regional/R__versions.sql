@@ -97,19 +97,12 @@ begin
     return '{}';
 end $$;
 
--- Called when the row of a version is deleted or overwritten: removes its parts, remembers its commit if no blob does,
--- and returns the blobs that it referred to.
-create or replace function remove_version_references(p_version object_version) returns uuid[]
+drop function if exists remove_version_references(object_version);
+
+-- Called when the row of a version is deleted or overwritten: remembers its commit if no blob does.
+create or replace function remember_commit(p_version object_version) returns void
 language plpgsql as $$
-declare
-    blobs uuid[] := '{}';
 begin
-    if p_version.part_count > 0 then
-        blobs := blobs_of(p_version);
-        delete from version_part where bucket_id = p_version.bucket_id and commit_id = p_version.commit_id;
-    elsif p_version.blob_id is not null then
-        blobs := array[p_version.blob_id];
-    end if;
     if p_version.copied
             or (p_version.blob_id is null and p_version.part_count = 0 and not p_version.delete_marker) then
         insert into spent_commit (commit_id, bucket_id, version_id, modified, size, etag)
@@ -118,7 +111,6 @@ begin
             p_version.etag)
         on conflict do nothing;
     end if;
-    return blobs;
 end $$;
 
 drop function if exists is_stored_replica(uuid, text, jsonb);
@@ -250,7 +242,8 @@ language plpgsql as $$
 declare
     restored object_version := p_stored;
 begin
-    perform change_references('{}', p_dropped || remove_version_references(p_stored), p_reclaim_delay);
+    perform change_references('{}', p_dropped, p_reclaim_delay), remember_commit(p_stored),
+        release_versions(array[p_stored], p_reclaim_delay);
     restored.commit_id := p_replica.commit_id;
     restored.blob_id := p_replica.blob_id;
     restored.size := p_replica.size;
@@ -279,7 +272,7 @@ end $$;
 
 -- Makes p_fresh the latest version of its key, according to the bucket's versioning. The caller holds the key's lock
 -- and has read the current version under it. A replica has the id and the time of its original already, and is not the
--- latest version if the current one is newer.
+-- latest version if the current one is newer. The row of a restore or a merge has the time of that change in `since`.
 create or replace function place_version(
     p_versioning smallint, p_current object_version, p_fresh object_version,
     p_taken uuid[], p_dropped uuid[], p_reclaim_delay interval
@@ -288,7 +281,8 @@ language plpgsql as $$
 declare
     replaced object_version;
     in_place boolean := false;
-    dropped uuid[] := p_dropped;
+    staged boolean := p_fresh.since is not null;
+    written timestamptz := coalesce(date_trunc('milliseconds', p_fresh.since), catalogue_clock());
     replica boolean := p_versioning = 1 and p_fresh.version_id is not null;
 begin
     p_fresh.latest := true;
@@ -312,13 +306,16 @@ begin
         end if;
     elsif p_versioning = 1 then
         -- Each version is later than the one before, so that its ordinal is higher.
-        p_fresh.modified := greatest(catalogue_clock(), p_current.modified + interval '1 millisecond');
+        p_fresh.modified := greatest(written, p_current.modified + interval '1 millisecond');
         p_fresh.version_id := p_fresh.commit_id;
     else
         -- Replicas keep the time of their original.
-        p_fresh.modified := case when p_fresh.version_id is null then greatest(catalogue_clock(), p_current.modified)
+        p_fresh.modified := case when p_fresh.version_id is null then greatest(written, p_current.modified)
             else coalesce(p_fresh.modified, catalogue_clock()) end;
         p_fresh.version_id := null_version();
+    end if;
+    if not staged then
+        p_fresh.since := next_time((select cut from bucket where bucket_id = p_fresh.bucket_id), p_current.since);
     end if;
     if p_current.key is null then
         p_fresh.ordinal := case when p_versioning = 1 then ordinal_of(p_fresh) + 1 else 1 end;
@@ -346,7 +343,7 @@ begin
             if is_held(replaced, false) then
                 raise exception 'a held version of % would be overwritten', p_fresh.key using errcode = 'AN001';
             end if;
-            dropped := dropped || remove_version_references(replaced);
+            perform add_to_history(replaced, p_fresh.since);
         end if;
         if in_place then
             p_fresh.ordinal := p_current.ordinal;
@@ -357,7 +354,8 @@ begin
                 retention_mode = p_fresh.retention_mode, retain_until = p_fresh.retain_until, etag = p_fresh.etag,
                 checksums = p_fresh.checksums, attributes = p_fresh.attributes, tags = p_fresh.tags,
                 encryption = p_fresh.encryption, tags_changed = p_fresh.tags_changed,
-                retention_changed = p_fresh.retention_changed, legal_hold_changed = p_fresh.legal_hold_changed
+                retention_changed = p_fresh.retention_changed, legal_hold_changed = p_fresh.legal_hold_changed,
+                since = p_fresh.since, origin = p_fresh.origin
             where bucket_id = p_fresh.bucket_id and key = p_fresh.key and latest;
         elsif p_fresh.latest then
             update object_version set latest = false
@@ -367,8 +365,8 @@ begin
     if not in_place then
         insert into object_version values (p_fresh.*);
     end if;
-    if cardinality(p_taken) > 0 or cardinality(dropped) > 0 then
-        perform change_references(p_taken, dropped, p_reclaim_delay);
+    if cardinality(p_taken) > 0 or cardinality(p_dropped) > 0 then
+        perform change_references(p_taken, p_dropped, p_reclaim_delay);
     end if;
     perform note_usage(
         p_fresh.bucket_id,
@@ -377,7 +375,10 @@ begin
             else 0 end,
         (not p_fresh.delete_marker)::integer - coalesce((not replaced.delete_marker)::integer, 0),
         p_fresh.size - coalesce(replaced.size, 0),
-        0);
+        0,
+        coalesce(replaced.size, 0),
+        p_fresh.since,
+        (p_fresh.latest and is_object(p_current) and not staged)::integer);
     if p_versioning = 1 and not replica then
         perform add_unreplicated_version(p_fresh, false);
     end if;

@@ -11,6 +11,7 @@ public final class Invariants {
     private static final String REFERENCES = """
             select blob_id, count(*) as refs from (
                 select blob_id from object_version where blob_id is not null
+                union all select (version).blob_id from object_history where (version).blob_id is not null
                 union all select blob_id from version_part where blob_id is not null
                 union all select blob_id from upload_part where blob_id is not null) as single
             group by blob_id""";
@@ -36,13 +37,14 @@ public final class Invariants {
                         where coalesce(blob.refs, -1) <> coalesce(counted.refs, 0)
                             or (counted.refs > 0 and blob.state <> 1)""");
         VIOLATIONS.put("the parts of a version are as many as it says, and make up its size", """
-                select * from object_version v
+                select * from (table object_version union all select (version).* from object_history) v
                 where part_count > 0 and (part_count, size) <> (
                     select count(*)::integer, coalesce(sum(p.size), 0)::bigint from version_part p
                     where p.bucket_id = v.bucket_id and p.commit_id = v.commit_id)""");
         VIOLATIONS.put("every part belongs to a version", """
                 select * from version_part p where not exists (
-                    select from object_version v where v.bucket_id = p.bucket_id and v.commit_id = p.commit_id)""");
+                    select from (table object_version union all select (version).* from object_history) v
+                    where v.bucket_id = p.bucket_id and v.commit_id = p.commit_id)""");
         VIOLATIONS.put("of each key the first version that is not replicated is available, and no other", """
                 select bucket_id, key from unreplicated_version where not failing group by bucket_id, key
                 having count(*) filter (where due < 'infinity') <> 1
@@ -50,19 +52,36 @@ public final class Invariants {
         VIOLATIONS.put("usage is what is there", """
                 with counted as (
                     select bucket_id, sum(objects) as objects, sum(versions) as versions, sum(bytes) as bytes,
-                        sum(pending_bytes) as pending
-                    from (select * from usage_delta union all select * from bucket_usage) as change group by bucket_id
+                        sum(pending_bytes) as pending, sum(history_bytes) as history, sum(snapshot_bytes) as held
+                    from (
+                        select bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes
+                        from usage_delta
+                        union all
+                        select bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes
+                        from bucket_usage) as change
+                    group by bucket_id
+                ), past as (
+                    select bucket_id, sum((version).size) as history,
+                        sum((version).size) filter (where held_at > '-infinity') as held
+                    from object_history group by bucket_id
                 ), present as (
                     select bucket_id, count(*) filter (where latest and not delete_marker) as objects,
                         count(*) filter (where not delete_marker) as versions, sum(size) as bytes
                     from object_version group by bucket_id
                 ), pending as (select bucket_id, sum(size) as pending from upload_part group by bucket_id)
                 select * from bucket left join counted using (bucket_id) left join present using (bucket_id)
-                    left join pending using (bucket_id)
-                where coalesce(counted.objects, 0) <> coalesce(present.objects, 0)
+                    left join pending using (bucket_id) left join past using (bucket_id)
+                where not discarded and (coalesce(counted.objects, 0) <> coalesce(present.objects, 0)
+                    or coalesce(counted.history, 0) <> coalesce(past.history, 0)
+                    or coalesce(counted.held, 0) <> coalesce(past.held, 0)
                     or coalesce(counted.versions, 0) <> coalesce(present.versions, 0)
                     or coalesce(counted.bytes, 0) <> coalesce(present.bytes, 0)
-                    or coalesce(counted.pending, 0) <> coalesce(pending.pending, 0)""");
+                    or coalesce(counted.pending, 0) <> coalesce(pending.pending, 0))""");
+        VIOLATIONS.put("every row belongs to a bucket, a running change, or a discarded bucket", """
+                select * from object_version where bucket_id not in (
+                    select bucket_id from bucket where not closed
+                    union all select change_id from bucket where change_id is not null
+                    union all select bucket_id from discarded_bucket)""");
     }
 
     private Invariants() {}

@@ -14,10 +14,12 @@ import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.blob.Blobs;
 import dev.anvil.metadata.blob.ShardAgeSettings;
+import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.bucket.RegionalBucketRows;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.ServedDatabase;
+import dev.anvil.metadata.history.HistoryExpiry;
 import dev.anvil.metadata.listing.ObjectListings;
 import dev.anvil.metadata.multipart.UploadCompletions;
 import dev.anvil.metadata.multipart.Uploads;
@@ -55,6 +57,7 @@ public final class RegionalCatalogue implements AutoCloseable {
     public static final int CONNECTIONS = 24;
     public static final ShardAgeSettings RULES =
             new ShardAgeSettings(Duration.ofHours(24), Duration.ofHours(48), Duration.ofSeconds(30));
+    public static final HistorySettings WITHOUT_HISTORY = new HistorySettings(Duration.ZERO, Duration.ofSeconds(1));
     public static final List<DriveId> DRIVES = IntStream.range(0, 6)
             .mapToObj(drive -> new DriveId(new UUID(0x4000, drive + 1)))
             .toList();
@@ -74,6 +77,7 @@ public final class RegionalCatalogue implements AutoCloseable {
     public final UploadCompletions completions;
     public final Blobs blobs;
     public final RegionalUsageStore usage;
+    public final HistoryExpiry expiry;
 
     public RegionalCatalogue() {
         this(RULES);
@@ -84,16 +88,17 @@ public final class RegionalCatalogue implements AutoCloseable {
         jdbc = JdbcClient.create(pool.dataSource());
         database = new RegionalDatabase(jdbc, new TransactionTemplate(new JdbcTransactionManager(pool.dataSource())));
         BlobSqlParameters parameters = new BlobSqlParameters(rules);
-        buckets = new RegionalBucketRows(database, rules);
+        buckets = new RegionalBucketRows(database, rules, WITHOUT_HISTORY);
         commits = new ObjectCommits(database, parameters);
-        lookups = new ObjectLookups(database, buckets);
+        lookups = new ObjectLookups(database);
         deletions = new ObjectDeletions(database, parameters, InstantSource.system());
         updates = new ObjectUpdates(database);
-        listings = new ObjectListings(database, buckets);
+        listings = new ObjectListings(database);
         uploads = new Uploads(database, parameters, InstantSource.system());
         completions = new UploadCompletions(database, parameters);
         blobs = new Blobs(database, rules);
         usage = new RegionalUsageStore(database);
+        expiry = new HistoryExpiry(database, WITHOUT_HISTORY, rules);
     }
 
     public BucketId bucket(Versioning versioning) {
@@ -178,6 +183,12 @@ public final class RegionalCatalogue implements AutoCloseable {
         return deletions.delete(bucket, new DeletionRequest(new ObjectKey(key), null, Preconditions.NONE));
     }
 
+    /** Deletes an object, and lets the history expire so that its blobs are released. */
+    public void deleteForGood(BucketId bucket, String key) {
+        delete(bucket, key);
+        expireHistory();
+    }
+
     public DeletionSucceeded delete(BucketId bucket, String key, VersionId version) {
         return deletions.delete(bucket, new DeletionRequest(new ObjectKey(key), version, Preconditions.NONE));
     }
@@ -197,8 +208,18 @@ public final class RegionalCatalogue implements AutoCloseable {
                 null);
     }
 
-    /** Returns the blobs with a reclaim task in the outbox, in order. */
+    /** Deletes all history that has expired. By default, buckets keep none. */
+    public void expireHistory() {
+        boolean more;
+        do {
+            more = expiry.deleteDiscardedRows();
+            more |= expiry.expire();
+        } while (more);
+    }
+
+    /** Returns the blobs with a reclaim task in the outbox after the history has expired, in order. */
     public List<BlobId> reclaims() {
+        expireHistory();
         return outbox(1);
     }
 

@@ -74,6 +74,11 @@ public sealed interface PointInTime {
             value = value.truncatedTo(ChronoUnit.MICROS);
         }
 
+        /** Returns the last point in time before a change. */
+        public static Time justBefore(Instant change) {
+            return new Time(change.minus(1, ChronoUnit.MICROS));
+        }
+
         private static Time parse(String text) {
             try {
                 return new Time(

@@ -32,7 +32,7 @@ public final class BlobReferenceFinder {
 
     private static final String TABLES = """
             select inhrelid::regclass::text as name from pg_inherits where inhparent = 'object_version'::regclass
-            union all select 'upload_part' order by name""";
+            union all values ('upload_part'), ('object_history') order by name""";
 
     private static final String VERSIONS = """
             select v.ctid::text as place, v.bucket_id, v.key, v.version_id, null as upload_id, needed.blobs
@@ -47,6 +47,8 @@ public final class BlobReferenceFinder {
             where v.ctid > :from::tid and v.ctid < :to::tid and cardinality(needed.blobs) > 0
             order by v.ctid limit :limit""";
 
+    private static final String HISTORY = "(select ctid, (version).* from object_history)";
+
     private static final String UPLOADS = """
             select p.ctid::text as place, p.bucket_id, u.key, null::uuid as version_id, p.upload_id, array[p.blob_id] as blobs
             from %s p join upload u on u.bucket_id = p.bucket_id and u.upload_id = p.upload_id
@@ -60,7 +62,7 @@ public final class BlobReferenceFinder {
     }
 
     /**
-     * An object version or an unfinished upload that references blobs.
+     * A current or earlier version, or an unfinished upload, that references blobs.
      *
      * @param version null for an upload
      * @param upload null for an object version
@@ -164,7 +166,7 @@ public final class BlobReferenceFinder {
 
     private List<FoundRow> find(String table, Position from, long end, List<BlobId> blobs) {
         String sql = table.equals("upload_part") ? UPLOADS : VERSIONS;
-        return database.statement(jdbc -> jdbc.sql(sql.formatted(table))
+        return database.statement(jdbc -> jdbc.sql(sql.formatted(table.equals("object_history") ? HISTORY : table))
                 .param("blobs", blobs.stream().map(BlobId::value).toArray(UUID[]::new))
                 .param("from", from.tid())
                 .param("to", "(" + end + ",0)")

@@ -3,6 +3,7 @@ package dev.anvil.metadata.bucket;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.Quota;
@@ -12,6 +13,8 @@ import dev.anvil.model.task.TaskType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +43,9 @@ final class BucketRows {
                 array(select value from jsonb_each_text(settings) order by key) as setting_documents
             from bucket join tenant using (tenant_id)
             """;
+
+    private static final String KEPT_AFTER_DELETION =
+            "bucket_id, name, tenant_id, region, settings, created, quota_bytes, quota_objects";
 
     private final JdbcClient jdbc;
 
@@ -157,11 +163,56 @@ final class BucketRows {
                 .single();
     }
 
-    boolean delete(BucketId bucket) {
-        return jdbc.sql("delete from bucket where bucket_id = ?")
-                        .param(bucket.value())
+    /** Deletes a bucket and returns its name. It can be brought back for the given time. */
+    Optional<BucketName> delete(BucketId bucket, Duration undoTime) {
+        return jdbc.sql("""
+                        with gone as (delete from bucket where bucket_id = :bucket returning *), kept as (
+                            insert into deleted_bucket (%1$s, expires)
+                            select %1$s, now() + :time::interval from gone where :time::interval > '0'
+                        ), forgotten as (
+                            delete from deleted_bucket where bucket_id = any (array(
+                                select bucket_id from deleted_bucket where expires < now()
+                                limit 100 for update skip locked)))
+                        select name from gone""".formatted(KEPT_AFTER_DELETION))
+                .param("bucket", bucket.value())
+                .param("time", SqlValues.interval(undoTime))
+                .query((row, _) -> new BucketName(row.getString(1)))
+                .optional();
+    }
+
+    List<DeletedBucket> listDeleted(TenantId tenant, RegionName region, int limit) {
+        return jdbc.sql("""
+                        select name, deleted, expires from deleted_bucket
+                        where tenant_id = ? and region = ? and expires > now() order by deleted desc limit ?""")
+                .params(tenant.value(), region.value(), limit)
+                .query((row, _) -> new DeletedBucket(
+                        new BucketName(row.getString("name")),
+                        SqlValues.instant(row, "deleted"),
+                        SqlValues.instant(row, "expires")))
+                .list();
+    }
+
+    /** @return false if no such bucket was deleted, or the name is taken; the transaction must be rolled back then */
+    boolean undelete(BucketName name, TenantId tenant, RegionName region) {
+        return jdbc.sql("""
+                        with last as (
+                            delete from deleted_bucket where bucket_id = (
+                                select bucket_id from deleted_bucket
+                                where name = ? and tenant_id = ? and region = ? and expires > now()
+                                order by deleted desc limit 1)
+                            returning *)
+                        insert into bucket (%1$s) select %1$s from last on conflict (name) do nothing""".formatted(KEPT_AFTER_DELETION))
+                        .params(name.value(), tenant.value(), region.value())
                         .update()
                 == 1;
+    }
+
+    /** Omits the buckets that do not exist. */
+    List<Bucket> find(Collection<BucketId> buckets) {
+        return jdbc.sql(WITHOUT_SETTINGS + " where bucket.bucket_id = any (?) order by bucket.name")
+                .param(buckets.stream().map(BucketId::value).toArray(UUID[]::new))
+                .query((row, _) -> bucket(row, Map.of()))
+                .list();
     }
 
     boolean putSetting(BucketId bucket, String name, String document) {

@@ -11,13 +11,18 @@ import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.tenant.QuotaChange;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
+import dev.anvil.model.PointInTime;
 import dev.anvil.model.TenantId;
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -35,6 +40,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class Buckets {
     public static final int MAX_PAGE = 10_000;
     static final int MAX_BUCKETS_PER_TENANT = 10_000;
+    private static final int MAX_DELETED = 1_000;
 
     private final BucketRows rows;
     private final LocalRegion localRegion;
@@ -56,6 +62,18 @@ public final class Buckets {
     }
 
     public Bucket create(NewBucket newBucket) {
+        return create(
+                newBucket,
+                bucket -> localRegion.bucketsOf(bucket.region()).create(bucket.id(), bucket.versioning()),
+                bucket -> localRegion.bucketsOf(bucket.region()).markDeletedIfEmpty(bucket.id()));
+    }
+
+    /** Creates a bucket whose regional row the caller creates, and deletes if the bucket is refused afterwards. */
+    public Bucket create(NewBucket newBucket, Consumer<Bucket> createInRegion, Consumer<Bucket> deleteInRegion) {
+        if (newBucket.name().value().contains(PointInTime.SEPARATOR)) {
+            throw ServiceFailure.invalid("the name of a bucket cannot contain '" + PointInTime.SEPARATOR
+                    + "', which is reserved for reading snapshots: " + newBucket.name());
+        }
         requireAvailableName(newBucket);
         if (!rows.regionExists(newBucket.region())) {
             throw BucketFailureFactory.unknownRegion(newBucket.region());
@@ -69,12 +87,11 @@ public final class Buckets {
                 newBucket.region(),
                 clock.instant().truncatedTo(ChronoUnit.MILLIS),
                 newBucket.settings());
-        RegionalBuckets regional = localRegion.bucketsOf(bucket.region());
-        regional.create(bucket.id(), bucket.versioning());
+        createInRegion.accept(bucket);
         try {
             transactions.executeWithoutResult(_ -> insert(bucket));
         } catch (ServiceFailure e) {
-            regional.markDeletedIfEmpty(bucket.id());
+            deleteInRegion.accept(bucket);
             throw e;
         }
         return get(newBucket.name());
@@ -82,6 +99,22 @@ public final class Buckets {
 
     public Bucket get(BucketName name) {
         return rows.find(name).orElseThrow(() -> BucketFailureFactory.unknown(name));
+    }
+
+    /** Returns a bucket of this tenant in this region. Another tenant may have created it since authorization. */
+    public Bucket getLocal(BucketName name, TenantId tenant) {
+        Bucket bucket = rows.find(name)
+                .filter(found -> found.isOwnedBy(tenant))
+                .orElseThrow(() -> BucketFailureFactory.unknown(name));
+        if (!localRegion.serves(bucket.region())) {
+            throw BucketFailureFactory.otherRegion(bucket.region());
+        }
+        return bucket;
+    }
+
+    /** Returns the buckets that exist, by name and without their settings. */
+    public List<Bucket> find(Collection<BucketId> ids) {
+        return rows.find(ids);
     }
 
     public Page<Bucket> list(TenantId tenant, String prefix, String after, int limit) {
@@ -115,6 +148,44 @@ public final class Buckets {
             throw BucketFailureFactory.notEmpty(name);
         }
         deleteRow(bucket);
+    }
+
+    /** Releases the name of a bucket that the region has deleted for good. */
+    public void deleteName(BucketId bucket) {
+        deleteRow(bucket, Duration.ZERO);
+    }
+
+    /** Returns the buckets of this region that can be brought back, the newest first. */
+    public List<DeletedBucket> listDeleted(TenantId tenant) {
+        return rows.listDeleted(tenant, localRegion.name(), MAX_DELETED);
+    }
+
+    /** Brings the last deleted bucket with this name back. It has its id and its settings, and so its history. */
+    public Bucket undelete(BucketName name, TenantId tenant) {
+        return transactions.execute(_ -> {
+            requireRoomForBucket(tenant);
+            if (!rows.undelete(name, tenant, localRegion.name())) {
+                throw rows.find(name).isPresent()
+                        ? RefusalReason.BUCKET_EXISTS.failure("a bucket with the name " + name + " exists")
+                        : RefusalReason.NO_SUCH_BUCKET.failure(
+                                "no bucket with the name " + name + " was deleted, or its history has expired");
+            }
+            Bucket bucket = get(name);
+            RegionalBuckets regional = localRegion.bucketsOf(bucket.region());
+            // The regional database may have been restored in the meantime.
+            regional.create(bucket.id(), bucket.versioning());
+            regional.undelete(bucket.id());
+            updateRegionalVersioning(bucket);
+            regional.setNotifications(
+                    bucket.id(),
+                    name,
+                    bucket.setting(BucketSetting.NOTIFICATION).orElse(null));
+            if (bucket.setting(BucketSetting.LIFECYCLE).isPresent()) {
+                rows.expireNow(bucket);
+            }
+            notifier.bucketChanged(name.value());
+            return bucket;
+        });
     }
 
     /** For operators: changes the bucket of any tenant. */
@@ -221,13 +292,18 @@ public final class Buckets {
                 : BucketFailureFactory.exists(newBucket.name());
     }
 
-    private void insert(Bucket bucket) {
-        if (!rows.lockTenant(bucket.tenant())) {
-            throw BucketFailureFactory.unknownTenant(bucket.tenant());
+    /** Locks the tenant until the end of the transaction. */
+    private void requireRoomForBucket(TenantId tenant) {
+        if (!rows.lockTenant(tenant)) {
+            throw BucketFailureFactory.unknownTenant(tenant);
         }
-        if (rows.count(bucket.tenant()) >= MAX_BUCKETS_PER_TENANT) {
+        if (rows.count(tenant) >= MAX_BUCKETS_PER_TENANT) {
             throw BucketFailureFactory.tooMany(MAX_BUCKETS_PER_TENANT);
         }
+    }
+
+    private void insert(Bucket bucket) {
+        requireRoomForBucket(bucket.tenant());
         if (!rows.insert(bucket)) {
             throw nameTaken(bucket);
         }
@@ -245,9 +321,11 @@ public final class Buckets {
     }
 
     private void deleteRow(Bucket bucket) {
-        transactions.executeWithoutResult(_ -> {
-            rows.delete(bucket.id());
-            notifier.bucketChanged(bucket.name().value());
-        });
+        deleteRow(bucket.id(), localRegion.bucketsOf(bucket.region()).historyRetention(bucket.id()));
+    }
+
+    private void deleteRow(BucketId bucket, Duration undoTime) {
+        transactions.executeWithoutResult(
+                _ -> rows.delete(bucket, undoTime).ifPresent(name -> notifier.bucketChanged(name.value())));
     }
 }

@@ -18,10 +18,12 @@ public final class RegionalBucketRows implements RegionalBuckets {
 
     private final RegionalDatabase database;
     private final Duration reclaimDelay;
+    private final Duration defaultRetention;
 
-    public RegionalBucketRows(RegionalDatabase database, ShardAgeSettings settings) {
+    public RegionalBucketRows(RegionalDatabase database, ShardAgeSettings settings, HistorySettings history) {
         this.database = database;
         this.reclaimDelay = settings.reclaimDelay();
+        this.defaultRetention = history.retention();
     }
 
     @Override
@@ -55,6 +57,23 @@ public final class RegionalBucketRows implements RegionalBuckets {
                     .query(Boolean.class)
                     .single());
         } while (aborted);
+    }
+
+    @Override
+    public Duration historyRetention(BucketId bucket) {
+        return database.statement(jdbc ->
+                        jdbc.sql("""
+                                select extract(epoch from history_retention)::bigint from bucket
+                                where bucket_id = ? and history_retention is not null""").param(bucket.value()).query(Long.class).optional())
+                .map(Duration::ofSeconds)
+                .orElse(defaultRetention);
+    }
+
+    @Override
+    public void undelete(BucketId bucket) {
+        int _ = database.statement(jdbc -> jdbc.sql("update bucket set closed = false where bucket_id = ?")
+                .param(bucket.value())
+                .update());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.anvil.metadata.bucket;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The regional row of a bucket, which commits of objects check. All operations are idempotent. */
@@ -18,6 +19,12 @@ public interface RegionalBuckets {
      * @return true if the bucket is deleted, also if it was deleted before or never existed
      */
     boolean markDeletedIfEmpty(BucketId bucket);
+
+    /** Returns how long the bucket keeps its history, and so how long it can be brought back after its deletion. */
+    Duration historyRetention(BucketId bucket);
+
+    /** Reverts {@link #markDeletedIfEmpty}. */
+    void undelete(BucketId bucket);
 
     /** @return false if the bucket does not exist or is deleted */
     boolean setVersioning(BucketId bucket, Versioning versioning);

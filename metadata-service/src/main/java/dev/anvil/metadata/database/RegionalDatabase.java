@@ -1,5 +1,6 @@
 package dev.anvil.metadata.database;
 
+import dev.anvil.runtime.failure.RefusalReason;
 import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
@@ -8,6 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.UncategorizedSQLException;
@@ -25,6 +29,10 @@ public final class RegionalDatabase {
     private static final long FIRST_PAUSE_MILLIS = 2;
     private static final String SERIALIZATION_FAILURE = "40001";
     private static final String DEADLOCK = "40P01";
+
+    /** Raised by the function {@code refuse}. */
+    private static final String REFUSED = "AN002";
+
     private static final Set<String> RETRYABLE_STATES = Set.of(SERIALIZATION_FAILURE, DEADLOCK);
 
     /** As long as statements wait for a lock by default. */
@@ -42,6 +50,12 @@ public final class RegionalDatabase {
     /** Executes a single statement, which is a transaction of its own. */
     public <T> T statement(Function<JdbcClient, T> work) {
         return retry(() -> work.apply(jdbc));
+    }
+
+    /** Executes a query whose result does not matter, such as the call of a function. */
+    public void call(String sql, @Nullable Object... parameters) {
+        var _ = statement(
+                jdbc -> jdbc.sql(sql).params(parameters).query((_, _) -> "").list());
     }
 
     /** Executes several statements as one transaction, which may run more than once. */
@@ -64,10 +78,7 @@ public final class RegionalDatabase {
 
     /** Stops the replication of a bucket in this region. {@link #deleteUnreplicatedVersions} must follow. */
     public void stopReplication(UUID bucket) {
-        statement(jdbc -> jdbc.sql("select stop_replication(?)")
-                .param(bucket)
-                .query((_, _) -> "")
-                .list());
+        call("select stop_replication(?)", bucket);
     }
 
     /**
@@ -94,11 +105,25 @@ public final class RegionalDatabase {
                 }
                 pause(attempt);
             } catch (UncategorizedSQLException e) {
-                throw SqlState.LOCK_TIMEOUT.equals(SqlState.of(e))
-                        ? new CannotAcquireLockException("timed out waiting for a lock in the database", e)
-                        : e;
+                throw switch (SqlState.of(e)) {
+                    case SqlState.LOCK_TIMEOUT ->
+                        new CannotAcquireLockException("timed out waiting for a lock in the database", e);
+                    case REFUSED -> refusal(e);
+                    default -> e;
+                };
             }
         }
+    }
+
+    private static RuntimeException refusal(UncategorizedSQLException failure) {
+        ServerErrorMessage error =
+                failure.getSQLException() instanceof PSQLException cause ? cause.getServerErrorMessage() : null;
+        if (error != null) {
+            RefusalReason reason = RefusalReason.named(String.valueOf(error.getHint()));
+            String message = error.getMessage();
+            return message == null || message.isEmpty() ? reason.failure() : reason.failure(message);
+        }
+        return failure;
     }
 
     private static void pause(int attempt) {

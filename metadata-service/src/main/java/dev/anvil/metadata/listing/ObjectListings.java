@@ -10,16 +10,14 @@ import dev.anvil.catalogue.listing.ObjectPage;
 import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.catalogue.listing.VersionQuery;
-import dev.anvil.metadata.bucket.RegionalBuckets;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
-import dev.anvil.model.BucketId;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
-import dev.anvil.runtime.failure.RefusalReason;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
@@ -36,22 +34,22 @@ public final class ObjectListings {
     static final int MAX_SKIPPED_MARKERS = 20_000;
 
     private final RegionalDatabase database;
-    private final RegionalBuckets buckets;
 
-    public ObjectListings(RegionalDatabase database, RegionalBuckets buckets) {
+    public ObjectListings(RegionalDatabase database) {
         this.database = database;
-        this.buckets = buckets;
     }
 
     public ObjectPage objects(ListQuery query) {
-        return database.statement(jdbc -> jdbc.sql("select * from list_objects(?, ?, ?, ?, ?, ?)")
+        String at = SqlValues.pointInTime(query.bucket().at());
+        String sql = at == null
+                ? "select * from list_objects(?, ?, ?, ?, ?, ?)"
+                : "select * from list_layers(?, ?, ?, ?, ?, ?, ?)";
+        return database.statement(jdbc -> jdbc.sql(sql)
                 .params(
-                        query.bucket().value(),
-                        query.prefix(),
-                        query.delimiter(),
-                        query.after(),
-                        query.limit(),
-                        MAX_SKIPPED_MARKERS)
+                        at == null
+                                ? List.of(query.bucket().value())
+                                : List.of(query.bucket().value(), at))
+                .params(query.prefix(), query.delimiter(), query.after(), query.limit(), MAX_SKIPPED_MARKERS)
                 .query(rows -> {
                     List<ListEntry> entries = new ArrayList<>();
                     while (rows.next()) {
@@ -63,20 +61,20 @@ public final class ObjectListings {
                             }
                         }
                     }
-                    requireBucket(query.bucket(), entries);
                     return new ObjectPage(entries, false, "");
                 }));
     }
 
     public VersionPage versions(VersionQuery query) {
         VersionId marker = query.versionMarker().isEmpty() ? null : read(query.versionMarker(), VersionId::new);
-        return database.statement(jdbc -> jdbc.sql("select * from list_versions(?, ?, ?, ?, ?, ?)")
+        return database.statement(jdbc -> jdbc.sql("select * from list_versions(?, ?, ?, ?, ?, ?, ?)")
                 .param(query.bucket().value())
                 .param(query.prefix())
                 .param(query.delimiter())
                 .param(query.keyMarker())
                 .param(marker == null ? null : VersionUuidConverter.toUuid(marker))
                 .param(query.limit())
+                .param(SqlValues.pointInTime(query.bucket().at()))
                 .query(rows -> {
                     List<ListEntry> entries = new ArrayList<>();
                     while (rows.next()) {
@@ -97,16 +95,8 @@ public final class ObjectListings {
                             }
                         }
                     }
-                    requireBucket(query.bucket(), entries);
                     return new VersionPage(entries, false, "", "");
                 }));
-    }
-
-    /** A page without entries may mean that the bucket was deleted. */
-    private void requireBucket(BucketId bucket, List<ListEntry> entries) {
-        if (entries.isEmpty() && buckets.isDeleted(bucket)) {
-            throw RefusalReason.NO_SUCH_BUCKET.failure();
-        }
     }
 
     private static ObjectSummary summary(ResultSet row, boolean latest, boolean deleteMarker) throws SQLException {

@@ -31,6 +31,7 @@ final class UsageMeters {
     private final MultiGauge tenantObjects;
     private final MultiGauge bucketBytes;
     private final MultiGauge bucketObjects;
+    private final MultiGauge historyBytes;
 
     UsageMeters(ReportedUsageRows usage, MeterRegistry registry) {
         this.usage = usage;
@@ -45,16 +46,27 @@ final class UsageMeters {
                 .description("Bytes of all versions in a bucket")
                 .baseUnit("bytes")
                 .register(registry);
+        this.historyBytes = MultiGauge.builder("anvil.tenant.history")
+                .description("Bytes of the deleted and overwritten objects that the buckets of a tenant keep")
+                .baseUnit("bytes")
+                .register(registry);
         this.bucketObjects = MultiGauge.builder("anvil.bucket.objects")
                 .description("Objects in a bucket")
                 .register(registry);
     }
 
     void update() {
+        List<ReportedUsageRows.TenantUsageRow> tenants = usage.largestTenants(MAX_TENANTS);
+        historyBytes.register(
+                tenants.stream()
+                        .map(tenant -> Row.of(
+                                Tags.of("tenant", tenant.name()), tenant.usage().historyBytes()))
+                        .toList(),
+                true);
         register(
                 tenantBytes,
                 tenantObjects,
-                usage.largestTenants(MAX_TENANTS),
+                tenants,
                 tenant -> Tags.of("tenant", tenant.name()),
                 ReportedUsageRows.TenantUsageRow::usage);
         register(

@@ -12,6 +12,7 @@ import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.ETag;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -68,7 +69,7 @@ public final class ObjectCommits {
             :sourceBucket, :sourceKey, :sourceVersion, :sourceIfMatch, :sourceIfNoneMatch, :sourceIfModifiedSince,
             :sourceIfUnmodifiedSince, :bucket, :key, :id, :newAttributes, :attributes::jsonb, :newTags, :tags::jsonb,
             :writtenBy, :birth, :ifMatch, :ifNoneMatch, :ifUnmodifiedSince::timestamptz, :commitAge::interval,
-            :reclaimDelay::interval, :extras::jsonb)\
+            :reclaimDelay::interval, :extras::jsonb, :sourceAt)\
         """;
 
     private final RegionalDatabase database;
@@ -136,6 +137,7 @@ public final class ObjectCommits {
         CommitId id = read(copy.version(), CommitId::of);
         Map<String, @Nullable Object> parameters = new HashMap<>();
         parameters.put("sourceBucket", copy.sourceBucket().value());
+        parameters.put("sourceAt", SqlValues.pointInTime(copy.sourceBucket().at()));
         parameters.put("sourceKey", copy.sourceKey().value());
         parameters.put(
                 "sourceVersion",

@@ -4,10 +4,10 @@ import dev.anvil.catalogue.DeleteMarker;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.metadata.blob.BlobLayoutParser;
-import dev.anvil.metadata.bucket.RegionalBuckets;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.RequestBatcher;
+import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
@@ -22,7 +22,6 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -41,48 +40,49 @@ public final class ObjectLookups {
      * statistics were when the plan was made.
      */
     private static final String LOOK_UP = """
-            select asked.place, o.version_id, o.latest, o.delete_marker, o.size, o.etag, o.modified, o.checksums,
-                o.attributes, o.tags, o.part_count, o.extras,
+            select asked.place, %s as ordinary, o.version_id, o.latest, o.delete_marker, o.size, o.etag, o.modified,
+                o.checksums, o.attributes, o.tags, o.part_count, o.extras,
                 case
                     when asked.from_byte is null then null
                     when o.blob_id is not null then (
                         select int4send(1) || int4send(0) || int8send(0) || pack_blob(b)
                         from blob b where b.blob_id = o.blob_id)
                     when o.part_count > 0
-                        then pack_parts(asked.bucket_id, o.commit_id, o.size, asked.from_byte, asked.length, asked.part)
+                        then pack_parts(o.bucket_id, o.commit_id, o.size, asked.from_byte, asked.length, asked.part)
                 end as layout
             from unnest(?::uuid[], ?::text[], ?::bigint[], ?::bigint[], ?::integer[]) with ordinality
                 as asked (bucket_id, key, from_byte, length, part, place)
-            cross join lateral (%s offset 0) o""";
+            left join lateral (%s offset 0) o on true""";
 
-    private static final String CURRENT = LOOK_UP.formatted("""
+    /** The answer is valid only for a bucket whose own rows tell its state, which the same snapshot must show. */
+    private static final String CURRENT =
+            LOOK_UP.formatted("(select not (layered or closed) from bucket where bucket_id = %1$s)", """
             select v.*,
                 case when v.legal_hold is not null or v.retention_mode is not null or v.encryption is not null
                     then protection_of(v) end as extras
-            from object_version v where v.bucket_id = %s and v.key = asked.key and v.latest""");
+            from object_version v where v.bucket_id = %1$s and v.key = asked.key and v.latest""");
 
     private static final String IN_SEVERAL_BUCKETS = CURRENT.formatted("asked.bucket_id");
 
     /** With a parameter, PostgreSQL prepares the scan of one partition instead of all, which takes half the time. */
     private static final String IN_ONE_BUCKET = CURRENT.formatted("?");
 
-    private static final String BY_ID = LOOK_UP.formatted("""
-            select v.*, protection_of(v) as extras
-            from find_version(asked.bucket_id, asked.key, ?) v where v.key is not null""");
+    /** For versions by id, the past, branches, and buckets with a running restore or merge. */
+    private static final String ANY_VERSION = LOOK_UP.formatted("true", """
+            select v.*, protection_of(v) as extras from visible_version(asked.bucket_id, ?, asked.key, ?) v""");
 
     private record LookupRequest(
             BucketId bucket, ObjectKey key, @Nullable ByteSelection bytes) {}
 
-    private record Found(int place, ResolvedVersion version) {}
+    /** @param valid false if the statement cannot answer for this bucket */
+    private record Answer(boolean valid, @Nullable ResolvedVersion version) {}
 
     private final RegionalDatabase database;
-    private final RegionalBuckets buckets;
-    private final RequestBatcher<LookupRequest, Optional<ResolvedVersion>> currentVersions =
+    private final RequestBatcher<LookupRequest, Answer> currentVersions =
             new RequestBatcher<>(MAX_BATCH_SIZE, this::findCurrent);
 
-    public ObjectLookups(RegionalDatabase database, RegionalBuckets buckets) {
+    public ObjectLookups(RegionalDatabase database) {
         this.database = database;
-        this.buckets = buckets;
     }
 
     /**
@@ -92,21 +92,27 @@ public final class ObjectLookups {
     public ResolvedVersion lookUp(
             BucketId bucket, ObjectKey key, @Nullable VersionId version, @Nullable ByteSelection bytes) {
         LookupRequest request = new LookupRequest(bucket, key, bytes);
-        Optional<ResolvedVersion> found = version == null
-                ? currentVersions.execute(request)
-                : find(BY_ID, List.of(request), VersionUuidConverter.toUuid(version))
-                        .getFirst();
-        return found.orElseThrow(() -> notFound(bucket, version).failure());
+        Answer answer = version == null && bucket.at() == null ? currentVersions.execute(request) : null;
+        if (answer == null || !answer.valid()) {
+            UUID id = version == null ? null : VersionUuidConverter.toUuid(version);
+            answer = find(ANY_VERSION, List.of(request), List.of(), SqlValues.pointInTime(bucket.at()), id)
+                    .getFirst();
+        }
+        if (answer.version() == null) {
+            throw (version == null ? RefusalReason.NO_SUCH_KEY : RefusalReason.NO_SUCH_VERSION).failure();
+        }
+        return answer.version();
     }
 
-    private List<Optional<ResolvedVersion>> findCurrent(List<LookupRequest> requests) {
+    private List<Answer> findCurrent(List<LookupRequest> requests) {
         BucketId bucket = requests.getFirst().bucket();
         return requests.stream().allMatch(request -> request.bucket().equals(bucket))
-                ? find(IN_ONE_BUCKET, requests, bucket.value())
-                : find(IN_SEVERAL_BUCKETS, requests);
+                ? find(IN_ONE_BUCKET, requests, List.of(bucket.value()), bucket.value())
+                : find(IN_SEVERAL_BUCKETS, requests, List.of());
     }
 
-    private List<Optional<ResolvedVersion>> find(String sql, List<LookupRequest> requests, UUID... lastParameters) {
+    private List<Answer> find(
+            String sql, List<LookupRequest> requests, List<UUID> firstParameters, @Nullable Object... lastParameters) {
         int count = requests.size();
         UUID[] buckets = new UUID[count];
         String[] keys = new String[count];
@@ -124,26 +130,20 @@ public final class ObjectLookups {
                 parts[i] = bytes.part();
             }
         }
-        List<Object> parameters = new ArrayList<>(List.of(buckets, keys, offsets, lengths, parts));
-        parameters.addAll(List.of(lastParameters));
-        List<Optional<ResolvedVersion>> results = new ArrayList<>(Collections.nCopies(count, Optional.empty()));
-        database.statement(jdbc -> jdbc.sql(sql)
-                        .params(parameters)
-                        .query((row, _) -> {
-                            int place = row.getInt("place") - 1;
-                            return new Found(
-                                    place, resolvedVersion(requests.get(place).key(), row));
-                        })
-                        .list())
-                .forEach(found -> results.set(found.place(), Optional.of(found.version())));
-        return results;
-    }
-
-    private RefusalReason notFound(BucketId bucket, @Nullable VersionId version) {
-        if (buckets.isDeleted(bucket)) {
-            return RefusalReason.NO_SUCH_BUCKET;
-        }
-        return version == null ? RefusalReason.NO_SUCH_KEY : RefusalReason.NO_SUCH_VERSION;
+        List<@Nullable Object> parameters = new ArrayList<>(firstParameters);
+        Collections.addAll(parameters, buckets, keys, offsets, lengths, parts);
+        Collections.addAll(parameters, lastParameters);
+        return database.statement(jdbc -> jdbc.sql(sql).params(parameters).query(rows -> {
+            Answer[] answers = new Answer[count];
+            while (rows.next()) {
+                int place = rows.getInt("place") - 1;
+                boolean found = rows.getObject("version_id") != null;
+                answers[place] = new Answer(
+                        rows.getBoolean("ordinary"),
+                        found ? resolvedVersion(requests.get(place).key(), rows) : null);
+            }
+            return List.of(answers);
+        }));
     }
 
     private static ResolvedVersion resolvedVersion(ObjectKey key, ResultSet row) throws SQLException {

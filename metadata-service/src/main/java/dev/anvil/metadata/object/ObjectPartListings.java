@@ -4,6 +4,7 @@ import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
@@ -24,12 +25,13 @@ public final class ObjectPartListings {
 
     /** Parts ordered by number, of the given or the current version. Empty if the object was not uploaded in parts. */
     public ObjectPartPage list(BucketId bucket, ObjectKey key, @Nullable VersionId version, int after, int limit) {
-        List<ObjectPart> found = database.statement(jdbc -> jdbc.sql("select * from describe_parts(?, ?, ?, ?, ?)")
+        List<ObjectPart> found = database.statement(jdbc -> jdbc.sql("select * from describe_parts(?, ?, ?, ?, ?, ?)")
                 .param(bucket.value())
                 .param(key.value())
                 .param(version == null ? null : VersionUuidConverter.toUuid(version))
                 .param(after)
                 .param(limit + 1)
+                .param(SqlValues.pointInTime(bucket.at()))
                 .query((row, _) -> new ObjectPart(
                         row.getInt("part_number"),
                         row.getLong("size"),

@@ -129,7 +129,7 @@ public final class VersionProtectionCodec {
     }
 
     /** Returns the number that the table contains. */
-    static int number(RetentionMode mode) {
+    public static int number(RetentionMode mode) {
         return switch (mode) {
             case GOVERNANCE -> 1;
             case COMPLIANCE -> 2;

@@ -88,7 +88,7 @@ final class ObjectCatalogueService extends ObjectCatalogueGrpc.ObjectCatalogueIm
         UnaryResponseSender.send(
                 observer,
                 ObjectProtoConverter.message(lookups.lookUp(
-                        read(request.getBucketId(), IdBytesConverter::bucket),
+                        read(request.getBucketId(), IdBytesConverter::bucketToRead),
                         read(request.getKey(), ObjectKey::new),
                         request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null,
                         request.hasBytes() ? read(request.getBytes(), ObjectProtoConverter::selection) : null)));
@@ -168,7 +168,7 @@ final class ObjectCatalogueService extends ObjectCatalogueGrpc.ObjectCatalogueIm
     public void describeParts(DescribePartsRequest request, StreamObserver<DescribePartsResponse> observer) {
         PageLimit.require(request.getLimit());
         ObjectPartPage page = parts.list(
-                read(request.getBucketId(), IdBytesConverter::bucket),
+                read(request.getBucketId(), IdBytesConverter::bucketToRead),
                 read(request.getKey(), ObjectKey::new),
                 request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null,
                 request.getAfterPartNumber(),

@@ -46,6 +46,8 @@ final class UsageCatalogueService extends UsageCatalogueGrpc.UsageCatalogueImplB
                 .setVersions(usage.versions())
                 .setBytes(usage.bytes())
                 .setPendingBytes(usage.pendingBytes())
+                .setHistoryBytes(usage.historyBytes())
+                .setSnapshotBytes(usage.snapshotBytes())
                 .build();
     }
 }

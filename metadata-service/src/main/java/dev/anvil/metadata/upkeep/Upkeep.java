@@ -41,6 +41,7 @@ public final class Upkeep {
     public void run() {
         List<Runnable> steps = List.of(
                 usage::aggregate,
+                () -> database.call("select note_mass_deletions()"),
                 () -> repeat("forget_commits", commitRetention),
                 () -> repeat("forget_deleted_versions", DELETION_MEMORY),
                 () -> repeat("drop_events", EVENT_RETENTION),

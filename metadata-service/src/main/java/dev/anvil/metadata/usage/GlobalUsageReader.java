@@ -41,7 +41,7 @@ public final class GlobalUsageReader {
         return of(buckets.ofTenant(tenant));
     }
 
-    private BucketUsage of(List<Bucket> bucketList) {
+    public BucketUsage of(List<Bucket> bucketList) {
         Map<Boolean, List<BucketId>> byLocality = bucketList.stream()
                 .collect(Collectors.partitioningBy(
                         bucket -> localUsage.isPresent() && bucket.region().equals(ownRegion),

@@ -16,6 +16,11 @@ public final class RegionalUsageStore {
     private static final int ROWS_PER_BATCH = 10_000;
     private static final int MAX_BATCHES = 100;
 
+    private static final String CURRENT = """
+            select %1$s from (
+                select %2$s from bucket_usage where bucket_id = any (?)
+                union all select %2$s from usage_delta where bucket_id = any (?)) as change""".formatted(BucketUsage.SUMS, BucketUsage.COLUMNS);
+
     private final RegionalDatabase database;
 
     public RegionalUsageStore(RegionalDatabase database) {
@@ -25,30 +30,18 @@ public final class RegionalUsageStore {
     /** Returns the exact current usage of several buckets together. */
     public BucketUsage of(List<BucketId> buckets) {
         UUID[] ids = buckets.stream().map(BucketId::value).toArray(UUID[]::new);
-        return database.statement(jdbc -> jdbc.sql("""
-                                select sum(objects), sum(versions), sum(bytes), sum(pending_bytes)
-                                from (
-                                    select objects, versions, bytes, pending_bytes
-                                    from bucket_usage where bucket_id = any (?)
-                                    union all
-                                    select objects, versions, bytes, pending_bytes
-                                    from usage_delta where bucket_id = any (?)
-                                ) as change""")
+        return database.statement(jdbc -> jdbc.sql(CURRENT)
                 .params(ids, ids)
-                .query((row, _) -> new BucketUsage(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)))
+                .query((row, _) -> BucketUsage.of(row))
                 .single());
     }
 
     /** Returns the aggregated usage of a page of buckets, ordered by id. */
     SequencedMap<UUID, BucketUsage> aggregated(UUID after, int limit) {
         SequencedMap<UUID, BucketUsage> page = new LinkedHashMap<>();
-        database.statement(jdbc -> jdbc.sql("""
-                        select bucket_id, objects, versions, bytes, pending_bytes from bucket_usage
-                        where bucket_id > ? order by bucket_id limit ?""")
+        database.statement(jdbc -> jdbc.sql("select * from bucket_usage where bucket_id > ? order by bucket_id limit ?")
                 .params(after, limit)
-                .query((row, _) -> page.put(
-                        row.getObject(1, UUID.class),
-                        new BucketUsage(row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5))))
+                .query((row, _) -> page.put(row.getObject("bucket_id", UUID.class), BucketUsage.of(row)))
                 .list());
         return page;
     }

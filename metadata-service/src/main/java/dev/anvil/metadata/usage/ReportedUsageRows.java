@@ -4,6 +4,7 @@ import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.SequentialScanExecutor;
 import dev.anvil.model.BucketId;
+import dev.anvil.model.RegionName;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -26,11 +27,9 @@ public final class ReportedUsageRows {
     }
 
     public BucketUsage of(List<BucketId> buckets) {
-        return jdbc.sql("""
-                        select sum(objects), sum(versions), sum(bytes), sum(pending_bytes)
-                        from reported_usage where bucket_id = any (?)""")
+        return jdbc.sql("select " + BucketUsage.SUMS + " from reported_usage where bucket_id = any (?)")
                 .param(buckets.stream().map(BucketId::value).toArray(UUID[]::new))
-                .query((row, _) -> new BucketUsage(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)))
+                .query((row, _) -> BucketUsage.of(row))
                 .single();
     }
 
@@ -39,13 +38,11 @@ public final class ReportedUsageRows {
 
     public List<TenantUsageRow> largestTenants(int limit) {
         return sequentialScans.read(jdbc -> jdbc.sql("""
-                        select tenant.name, sum(objects) as objects, sum(versions), sum(bytes) as bytes, sum(pending_bytes)
+                        select tenant.name, %s
                         from reported_usage join bucket using (bucket_id) join tenant using (tenant_id)
-                        group by tenant.name order by sum(bytes) desc limit ?""")
+                        group by tenant.name order by sum(bytes) desc limit ?""".formatted(BucketUsage.SUMS))
                 .param(limit)
-                .query((row, _) -> new TenantUsageRow(
-                        row.getString(1),
-                        new BucketUsage(row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5))))
+                .query((row, _) -> new TenantUsageRow(row.getString(1), BucketUsage.of(row)))
                 .list());
     }
 
@@ -55,14 +52,26 @@ public final class ReportedUsageRows {
     /** Scans one row per bucket, and looks up names only for the result. */
     public List<BucketUsageRow> largestBuckets(int limit) {
         return sequentialScans.read(jdbc -> jdbc.sql("""
-                        select tenant.name, bucket.name, largest.objects, largest.versions, largest.bytes, largest.pending_bytes
+                        select tenant.name, bucket.name, largest.*
                         from (select * from reported_usage order by bytes desc limit ?) as largest
                             join bucket using (bucket_id) join tenant using (tenant_id)""")
                 .param(limit)
-                .query((row, _) -> new BucketUsageRow(
-                        row.getString(1),
-                        row.getString(2),
-                        new BucketUsage(row.getLong(3), row.getLong(4), row.getLong(5), row.getLong(6))))
+                .query((row, _) -> new BucketUsageRow(row.getString(1), row.getString(2), BucketUsage.of(row)))
+                .list());
+    }
+
+    /** Returns some buckets of a region whose history could be shorter, and exceeds their quota or their tenant's. */
+    public List<BucketId> withHistoryOverQuota(RegionName region, int limit) {
+        return sequentialScans.read(jdbc -> jdbc.sql("""
+                        select bucket_id from (
+                            select bucket_id, b.region, u.history_bytes > u.snapshot_bytes as droppable,
+                                total > b.quota_bytes or sum(total) over (partition by tenant_id) > t.quota_bytes as exceeds
+                            from reported_usage u join bucket b using (bucket_id) join tenant t using (tenant_id)
+                                cross join lateral (select u.bytes + u.pending_bytes + u.history_bytes as total) s
+                            where b.quota_bytes is not null or t.quota_bytes is not null) as limited
+                        where region = ? and droppable and exceeds order by random() limit ?""")
+                .params(region.value(), limit)
+                .query((row, _) -> new BucketId(row.getObject(1, UUID.class)))
                 .list());
     }
 
@@ -81,23 +90,26 @@ public final class ReportedUsageRows {
 
     private void write(Map<UUID, BucketUsage> usages) {
         jdbc.sql("""
-                        insert into reported_usage (bucket_id, objects, versions, bytes, pending_bytes, at)
+                        insert into reported_usage (bucket_id, %1$s, at)
                         select said.*, now()
-                        from unnest(?::uuid[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bigint[])
-                            as said (bucket_id, objects, versions, bytes, pending_bytes)
+                        from unnest(
+                                ?::uuid[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bigint[])
+                            as said (bucket_id, %1$s)
                             join bucket using (bucket_id)
                         order by said.bucket_id
-                        on conflict (bucket_id) do update set objects = excluded.objects, versions = excluded.versions,
-                            bytes = excluded.bytes, pending_bytes = excluded.pending_bytes, at = excluded.at
-                        where (reported_usage.objects, reported_usage.versions, reported_usage.bytes,
-                                reported_usage.pending_bytes)
-                            is distinct from (excluded.objects, excluded.versions, excluded.bytes, excluded.pending_bytes)""")
+                        on conflict (bucket_id) do update set (%1$s, at) = (%2$s, excluded.at)
+                        where (%3$s) is distinct from (%2$s)""".formatted(
+                                BucketUsage.COLUMNS,
+                                BucketUsage.COLUMNS.replaceAll("\\w+", "excluded.$0"),
+                                BucketUsage.COLUMNS.replaceAll("\\w+", "reported_usage.$0")))
                 .params(
                         usages.keySet().toArray(UUID[]::new),
                         usages.values().stream().map(BucketUsage::objects).toArray(Long[]::new),
                         usages.values().stream().map(BucketUsage::versions).toArray(Long[]::new),
                         usages.values().stream().map(BucketUsage::bytes).toArray(Long[]::new),
-                        usages.values().stream().map(BucketUsage::pendingBytes).toArray(Long[]::new))
+                        usages.values().stream().map(BucketUsage::pendingBytes).toArray(Long[]::new),
+                        usages.values().stream().map(BucketUsage::historyBytes).toArray(Long[]::new),
+                        usages.values().stream().map(BucketUsage::snapshotBytes).toArray(Long[]::new))
                 .update();
     }
 }

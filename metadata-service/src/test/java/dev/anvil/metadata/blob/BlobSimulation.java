@@ -1,12 +1,17 @@
 package dev.anvil.metadata.blob;
 
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.history.BucketChangeRequest;
+import dev.anvil.metadata.history.BucketChanges;
+import dev.anvil.model.BucketId;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 
 /**
  * Runs actors on the real catalogue and on simulated drives that store only ids. The seed determines the order of their
@@ -29,6 +34,7 @@ final class BlobSimulation {
 
     private static final int STEPS = 110;
 
+    private final RegionalCatalogue catalogue;
     private final SimulationState state;
     private final Random random;
     private final Writers writers;
@@ -38,6 +44,7 @@ final class BlobSimulation {
 
     BlobSimulation(RegionalCatalogue catalogue, Random random, DisabledRule disabled) {
         this.state = new SimulationState(catalogue, random, disabled);
+        this.catalogue = catalogue;
         this.random = random;
         this.writers = new Writers(state);
         this.uploaders = new Uploaders(state, writers);
@@ -74,8 +81,17 @@ final class BlobSimulation {
         return uploaders.completed();
     }
 
+    /** Takes references to the blobs of deleted objects, while the history may expire between its steps. */
+    private void undelete(Deque<Step> rest) {
+        BucketChanges changes = new BucketChanges(catalogue.database, RegionalCatalogue.RULES);
+        BucketId bucket = state.bucket();
+        UUID change = changes.start(BucketChangeRequest.undelete(bucket, null, "", false), null);
+        rest.add(_ -> changes.await(bucket, change, Duration.ofMillis(1)));
+        rest.add(_ -> changes.await(bucket, change, Duration.ofSeconds(10)));
+    }
+
     private Step newActor() {
-        return switch (random.nextInt(15)) {
+        return switch (random.nextInt(18)) {
             case 0, 1, 2 -> writers::put;
             case 3 -> writers::copy;
             case 4, 5 -> writers::delete;
@@ -85,6 +101,8 @@ final class BlobSimulation {
             case 9, 10 -> uploaders::part;
             case 11 -> uploaders::complete;
             case 12 -> uploaders::abort;
+            case 13, 14 -> _ -> catalogue.expireHistory();
+            case 15 -> this::undelete;
             default -> workers::sweep;
         };
     }

@@ -49,7 +49,7 @@ class BlobsIT {
         assertThat(status(CATALOGUE.blobs, layout)).isEqualTo(new BlobStatus.Live(layout, 0));
         assertThat(forget(layout, shards(layout))).isFalse();
 
-        CATALOGUE.delete(bucket, "k");
+        CATALOGUE.deleteForGood(bucket, "k");
         BlobStatus.Dead dead = dead(CATALOGUE.blobs, layout);
         assertThat(dead.isReclaimable()).isFalse();
         assertThat(dead.reclaimableIn()).isBetween(Duration.ofSeconds(20), Duration.ofSeconds(30));
@@ -68,7 +68,7 @@ class BlobsIT {
     void blobInUseIsKeptForAnotherDelay() {
         BlobLayout dead = put("read and deleted");
         BlobLayout live = put("read");
-        CATALOGUE.delete(bucket, "read and deleted");
+        CATALOGUE.deleteForGood(bucket, "read and deleted");
         CATALOGUE
                 .jdbc
                 .sql("update blob set dead_at = dead_at - interval '25 seconds' where blob_id = ?")
@@ -90,9 +90,9 @@ class BlobsIT {
         BlobLayout live = put("live");
         BlobLayout before = put("before");
         BlobLayout stranger = RegionalCatalogue.blob(10);
-        CATALOGUE.delete(bucket, "whole");
-        CATALOGUE.delete(bucket, "half");
-        CATALOGUE.delete(bucket, "before");
+        CATALOGUE.deleteForGood(bucket, "whole");
+        CATALOGUE.deleteForGood(bucket, "half");
+        CATALOGUE.deleteForGood(bucket, "before");
         assertThat(forget(before, shards(before))).isTrue();
 
         assertThat(SWEEPING.lookUp(List.of(stranger.blob(), live.blob(), whole.blob(), before.blob())))
@@ -116,7 +116,7 @@ class BlobsIT {
                 .containsExactly(half.blob());
         assertThat(CATALOGUE.blobs.forgetShards(Map.of(half.blob(), List.of()))).containsExactly(half.blob());
         assertThat(CATALOGUE.blobs.lookUp(List.of())).isEmpty();
-        CATALOGUE.delete(bucket, "live");
+        CATALOGUE.deleteForGood(bucket, "live");
     }
 
     @Test
@@ -144,7 +144,7 @@ class BlobsIT {
                 .isInstanceOfSatisfying(
                         ServiceFailure.class,
                         failure -> assertThat(failure.reason()).isEqualTo("SHARD_TOO_OLD"));
-        CATALOGUE.delete(bucket, "k");
+        CATALOGUE.deleteForGood(bucket, "k");
         assertThat(CATALOGUE.blobs.swapShard(layout.blob(), 2, 1, fresh()))
                 .as("replacement of a shard of a dead blob")
                 .isFalse();
@@ -181,7 +181,7 @@ class BlobsIT {
                 .as("in pages of two blobs")
                 .containsExactly(1L, before.getLast() + 1);
 
-        CATALOGUE.delete(bucket, "one");
+        CATALOGUE.deleteForGood(bucket, "one");
         assertThat(CATALOGUE.blobs.countShards(List.of(moved.drive()))).containsExactly(0L);
     }
 
@@ -206,7 +206,7 @@ class BlobsIT {
                 .as("shards younger than the sweep age")
                 .isEmpty();
 
-        CATALOGUE.delete(bucket, "k");
+        CATALOGUE.deleteForGood(bucket, "k");
         assertThat(garbage(own.drive(), own.shard()))
                 .as("a dead blob is reclaimed, not swept")
                 .isEmpty();
@@ -241,7 +241,7 @@ class BlobsIT {
     @Test
     void forgottenBlobsAreRememberedForTheCommitAge() {
         BlobLayout layout = put("k");
-        CATALOGUE.delete(bucket, "k");
+        CATALOGUE.deleteForGood(bucket, "k");
         forget(layout, shards(layout));
         new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
         assertThat(rows(layout.blob())).isEqualTo(1);
@@ -252,7 +252,7 @@ class BlobsIT {
     @Test
     void lostReclaimTaskIsCreatedAgain() {
         BlobId blob = put("k").blob();
-        CATALOGUE.delete(bucket, "k");
+        CATALOGUE.deleteForGood(bucket, "k");
         CATALOGUE.jdbc.sql("delete from outbox").update();
         Upkeep upkeep = new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY);
         upkeep.run();
@@ -278,7 +278,7 @@ class BlobsIT {
     @Test
     void restoredCatalogueHaltsDeletionsUntilAnOperatorResumes() {
         BlobLayout dead = put("k");
-        CATALOGUE.delete(bucket, "k");
+        CATALOGUE.deleteForGood(bucket, "k");
         PostRestoreDeletionHalt deletionHalt = new PostRestoreDeletionHalt(CATALOGUE.database);
         assertThat(deletionHalt.noteSeenEpoch(epoch()).isHalted())
                 .as("a current epoch does not halt deletions")

@@ -3,6 +3,7 @@ package dev.anvil.metadata.bucket;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,6 +36,16 @@ final class FakeRegionalBuckets implements RegionalBuckets {
         closed.add(bucket);
         uploading.remove(bucket);
         return true;
+    }
+
+    @Override
+    public Duration historyRetention(BucketId bucket) {
+        return Duration.ZERO;
+    }
+
+    @Override
+    public void undelete(BucketId bucket) {
+        closed.remove(bucket);
     }
 
     @Override

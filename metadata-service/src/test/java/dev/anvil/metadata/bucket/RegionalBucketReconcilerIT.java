@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.ShardAgeSettings;
 import dev.anvil.metadata.change.ChangeNotifier;
 import dev.anvil.metadata.database.RegionalDatabase;
@@ -57,7 +58,8 @@ class RegionalBucketReconcilerIT {
                     REGION,
                     Optional.of(new RegionalBucketRows(
                             new RegionalDatabase(REGIONAL_JDBC, transactions(REGIONAL.dataSource())),
-                            new ShardAgeSettings(Duration.ofHours(24), Duration.ofHours(48), Duration.ofSeconds(30))))),
+                            new ShardAgeSettings(Duration.ofHours(24), Duration.ofHours(48), Duration.ofSeconds(30)),
+                            RegionalCatalogue.WITHOUT_HISTORY))),
             transactions(GLOBAL.dataSource()),
             new ChangeNotifier(GLOBAL_JDBC),
             InstantSource.system());

@@ -1,4 +1,3 @@
-/** Runs many clients on a few keys and checks that the history is linearizable. */
 @NullMarked
 package dev.anvil.metadata.history;
 

@@ -27,7 +27,7 @@ final class ObjectDeletionsIT {
             keys.forEach(key -> catalogue.put(bucket, key, 10));
             catalogue
                     .jdbc
-                    .sql("alter function delete_object set lock_timeout = '100ms'")
+                    .sql("alter function delete_objects set lock_timeout = '100ms'")
                     .update();
             List<DeletionResult> results = catalogue.database.transaction(jdbc -> {
                 jdbc.sql("select pg_advisory_xact_lock(name_hash(?, 'held'))")

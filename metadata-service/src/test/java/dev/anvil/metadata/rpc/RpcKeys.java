@@ -2,8 +2,8 @@ package dev.anvil.metadata.rpc;
 
 import com.google.protobuf.ByteString;
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.metadata.history.Keys;
-import dev.anvil.metadata.history.Unanswered;
+import dev.anvil.metadata.linearizability.Keys;
+import dev.anvil.metadata.linearizability.Unanswered;
 import dev.anvil.metadata.v1.BlobLayout;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc.BucketCatalogueBlockingStub;

@@ -47,7 +47,7 @@ class OverdueReclaimSchedulerIT {
         BlobLayout blob = RegionalCatalogue.blob(5, Instant.now().minus(age));
         catalogue.commits.commit(
                 RegionalCatalogue.commit(bucket, "k", RegionalCatalogue.versionId(), 5, blob, Preconditions.NONE));
-        catalogue.delete(bucket, "k");
+        catalogue.deleteForGood(bucket, "k");
         catalogue.jdbc.sql("delete from outbox").update();
         catalogue
                 .jdbc

@@ -54,7 +54,15 @@ class AllInOneIT extends EndToEndChecks {
     static void up() {
         suite = AllInOne.up(
                 folder.resolve("data"),
-                Map.of("ANVIL_RECLAIM_DELAY", "1s", "ANVIL_LIFECYCLE_DAY", "1s", "ANVIL_LIFECYCLE_EVERY", "1s"));
+                Map.of(
+                        "ANVIL_HISTORY_RETENTION",
+                        "0s",
+                        "ANVIL_RECLAIM_DELAY",
+                        "1s",
+                        "ANVIL_LIFECYCLE_DAY",
+                        "1s",
+                        "ANVIL_LIFECYCLE_EVERY",
+                        "1s"));
     }
 
     @AfterAll

@@ -173,6 +173,8 @@ class BackupAndRestoreIT {
                         server.url("anvil_regional"),
                         "ANVIL_AUDIT_ASK_EVERY",
                         "1s",
+                        "ANVIL_HISTORY_RETENTION",
+                        "0s",
                         "ANVIL_RECLAIM_DELAY",
                         reclaimDelay));
     }

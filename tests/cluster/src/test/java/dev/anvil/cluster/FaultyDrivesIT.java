@@ -58,12 +58,20 @@ class FaultyDrivesIT {
     private static final Duration QUIET = Duration.ofSeconds(4);
 
     private static final Map<String, String> SETTINGS = Map.of(
-            "ANVIL_STORAGE_SEGMENT_SIZE", "1MB",
-            "ANVIL_STORAGE_SCRUB_RATE", "512MB",
-            "ANVIL_STORAGE_SCRUB_EVERY", "1s",
-            "ANVIL_AUDIT_ASK_EVERY", "1s",
-            "ANVIL_AUDIT_EVERY", "5s",
-            "ANVIL_RECLAIM_DELAY", "1s");
+            "ANVIL_STORAGE_SEGMENT_SIZE",
+            "1MB",
+            "ANVIL_STORAGE_SCRUB_RATE",
+            "512MB",
+            "ANVIL_STORAGE_SCRUB_EVERY",
+            "1s",
+            "ANVIL_AUDIT_ASK_EVERY",
+            "1s",
+            "ANVIL_AUDIT_EVERY",
+            "5s",
+            "ANVIL_HISTORY_RETENTION",
+            "0s",
+            "ANVIL_RECLAIM_DELAY",
+            "1s");
 
     @TempDir
     static Path folder;

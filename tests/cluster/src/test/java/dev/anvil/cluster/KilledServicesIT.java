@@ -53,9 +53,14 @@ class KilledServicesIT {
         suite = SeparateProcesses.start(
                 folder.resolve("suite"),
                 Map.of(
-                        "ANVIL_RECLAIM_DELAY", "1s",
-                        "ANVIL_WORKER_LEASE", LEASE.toSeconds() + "s",
-                        "ANVIL_DRAIN_DELAY", "2s"),
+                        "ANVIL_HISTORY_RETENTION",
+                        "0s",
+                        "ANVIL_RECLAIM_DELAY",
+                        "1s",
+                        "ANVIL_WORKER_LEASE",
+                        LEASE.toSeconds() + "s",
+                        "ANVIL_DRAIN_DELAY",
+                        "2s"),
                 ServiceKind.MEMBERSHIP,
                 ServiceKind.METADATA,
                 ServiceKind.WORKER,

@@ -32,7 +32,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 @EnabledIfSystemProperty(named = "anvil.monitoring", matches = "true")
 class MonitoringIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Map<String, String> QUICK = Map.of("ANVIL_RECLAIM_DELAY", "1s");
+    private static final Map<String, String> QUICK =
+            Map.of("ANVIL_HISTORY_RETENTION", "0s", "ANVIL_RECLAIM_DELAY", "1s");
     private static final Pattern EXPRESSION = Pattern.compile("\"expr\": \"((?:\\\\.|[^\"\\\\])*)\"");
 
     @TempDir

@@ -28,7 +28,7 @@ class RestoredCatalogueIT {
     private static final Duration NOTICED = Duration.ofSeconds(10);
     private static final Duration RECLAIMED = Duration.ofSeconds(30);
     private static final Map<String, String> SETTINGS =
-            Map.of("ANVIL_AUDIT_ASK_EVERY", "1s", "ANVIL_RECLAIM_DELAY", "1s");
+            Map.of("ANVIL_AUDIT_ASK_EVERY", "1s", "ANVIL_HISTORY_RETENTION", "0s", "ANVIL_RECLAIM_DELAY", "1s");
 
     @TempDir
     static Path folder;

@@ -22,7 +22,7 @@ class SeparateProcessesIT extends EndToEndChecks {
 
     @BeforeAll
     static void start() {
-        suite = SeparateProcesses.start(folder, Map.of("ANVIL_RECLAIM_DELAY", "1s"));
+        suite = SeparateProcesses.start(folder, Map.of("ANVIL_HISTORY_RETENTION", "0s", "ANVIL_RECLAIM_DELAY", "1s"));
     }
 
     @AfterAll

@@ -32,7 +32,7 @@ public final class ListingProtoConverter {
 
     public static ListQuery query(ListObjectsRequest message) {
         return new ListQuery(
-                IdBytesConverter.bucket(message.getBucketId()),
+                IdBytesConverter.bucketToRead(message.getBucketId()),
                 PostgresTextValidator.of("the prefix", message.getPrefix()),
                 PostgresTextValidator.of("the delimiter", message.getDelimiter()),
                 PostgresTextValidator.of("the marker", message.getAfter()),
@@ -52,7 +52,7 @@ public final class ListingProtoConverter {
 
     public static VersionQuery query(ListVersionsRequest message) {
         return new VersionQuery(
-                IdBytesConverter.bucket(message.getBucketId()),
+                IdBytesConverter.bucketToRead(message.getBucketId()),
                 PostgresTextValidator.of("the prefix", message.getPrefix()),
                 PostgresTextValidator.of("the delimiter", message.getDelimiter()),
                 PostgresTextValidator.of("the key marker", message.getKeyMarker()),

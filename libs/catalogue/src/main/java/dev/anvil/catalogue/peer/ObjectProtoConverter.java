@@ -261,7 +261,7 @@ public final class ObjectProtoConverter {
         ObjectAttributes attributes =
                 message.hasAttributes() ? AttributeProtoConverter.attributes(message.getAttributes()) : null;
         return new ObjectCopy(
-                IdBytesConverter.bucket(message.getSourceBucketId()),
+                IdBytesConverter.bucketToRead(message.getSourceBucketId()),
                 new ObjectKey(message.getSourceKey()),
                 message.hasSourceVersionId() ? new VersionId(message.getSourceVersionId()) : null,
                 AttributeProtoConverter.preconditions(message.getSourcePreconditions()),

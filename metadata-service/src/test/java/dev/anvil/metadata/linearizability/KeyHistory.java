@@ -1,4 +1,4 @@
-package dev.anvil.metadata.history;
+package dev.anvil.metadata.linearizability;
 
 import java.util.ArrayList;
 import java.util.BitSet;

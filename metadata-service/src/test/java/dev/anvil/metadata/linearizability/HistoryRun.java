@@ -1,8 +1,8 @@
-package dev.anvil.metadata.history;
+package dev.anvil.metadata.linearizability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.metadata.history.Keys.Place;
+import dev.anvil.metadata.linearizability.Keys.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

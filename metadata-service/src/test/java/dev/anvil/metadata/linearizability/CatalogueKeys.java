@@ -1,4 +1,4 @@
-package dev.anvil.metadata.history;
+package dev.anvil.metadata.linearizability;
 
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectCopy;

@@ -1,4 +1,4 @@
-package dev.anvil.metadata.history;
+package dev.anvil.metadata.linearizability;
 
 /** A call failed without an answer, so it is unknown whether it was executed. */
 public final class Unanswered extends RuntimeException {

@@ -1,11 +1,11 @@
-package dev.anvil.metadata.history;
+package dev.anvil.metadata.linearizability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.metadata.history.KeyHistory.Step;
-import dev.anvil.metadata.history.Keys.Change;
-import dev.anvil.metadata.history.Keys.Place;
+import dev.anvil.metadata.linearizability.KeyHistory.Step;
+import dev.anvil.metadata.linearizability.Keys.Change;
+import dev.anvil.metadata.linearizability.Keys.Place;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

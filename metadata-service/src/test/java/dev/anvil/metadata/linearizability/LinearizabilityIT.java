@@ -1,4 +1,4 @@
-package dev.anvil.metadata.history;
+package dev.anvil.metadata.linearizability;
 
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;

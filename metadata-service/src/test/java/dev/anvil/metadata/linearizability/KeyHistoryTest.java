@@ -1,9 +1,9 @@
-package dev.anvil.metadata.history;
+package dev.anvil.metadata.linearizability;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.metadata.history.KeyHistory.Step;
+import dev.anvil.metadata.linearizability.KeyHistory.Step;
 import org.junit.jupiter.api.Test;
 
 /** Tests the checker with valid and invalid histories. */

@@ -1,0 +1,62 @@
+package dev.anvil.metadata.history;
+
+import dev.anvil.metadata.bucket.HistorySettings;
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.runtime.background.BackgroundTask;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The background work for the history. Every replica of the service runs it concurrently. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnRegionalDatabase
+@EnableConfigurationProperties(HistorySettings.class)
+class HistoryConfiguration {
+    private static final Duration SHORT_PAUSE = Duration.ofMillis(10);
+
+    /** The usage of buckets is reported about as often. */
+    private static final int PAUSES_PER_REPORT = 6;
+
+    @Bean
+    BackgroundTask expiryOfHistory(HistoryExpiry expiry, DatabaseSpace space, HistorySettings settings) {
+        return whileWorkRemains("history-expiry", settings, () -> {
+            // Rows of the history take space in the database as well.
+            boolean more = space.isFull() && !expiry.dropOldest(Long.MAX_VALUE).exhausted();
+            more |= expiry.deleteDiscardedRows();
+            return expiry.expire() || more;
+        });
+    }
+
+    @Bean
+    BackgroundTask runningChanges(BucketChanges changes, HistorySettings settings) {
+        return whileWorkRemains("restores-and-merges", settings, changes::continueRunning);
+    }
+
+    @Bean
+    BackgroundTask snapshotSchedules(BucketSnapshots snapshots, HistorySettings settings) {
+        return whileWorkRemains("snapshot-schedules", settings, snapshots::followSchedules);
+    }
+
+    @Bean
+    @ConditionalOnGlobalDatabase
+    BackgroundTask branchExpiry(Branches branches, HistorySettings settings) {
+        return whileWorkRemains("branch-expiry", settings, branches::deleteExpired);
+    }
+
+    @Bean
+    @ConditionalOnGlobalDatabase
+    BackgroundTask historyUsage(HistoryQuotas quotas, MassDeletionMeters meters, HistorySettings settings) {
+        return BackgroundTask.every(settings.pause().multipliedBy(PAUSES_PER_REPORT), "history-usage", () -> {
+            meters.update();
+            quotas.enforce();
+        });
+    }
+
+    private static BackgroundTask whileWorkRemains(String name, HistorySettings settings, BooleanSupplier step) {
+        return new BackgroundTask(name, () -> step.getAsBoolean() ? SHORT_PAUSE : settings.pause());
+    }
+}

@@ -1,0 +1,347 @@
+package dev.anvil.metadata.rpc;
+
+import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.ChangeOptions;
+import dev.anvil.api.v1.ChangeResponse;
+import dev.anvil.api.v1.CreateBranchRequest;
+import dev.anvil.api.v1.CreateBranchResponse;
+import dev.anvil.api.v1.CreateSnapshotRequest;
+import dev.anvil.api.v1.DeleteBranchRequest;
+import dev.anvil.api.v1.DeleteBranchResponse;
+import dev.anvil.api.v1.DeleteSnapshotRequest;
+import dev.anvil.api.v1.DeleteSnapshotResponse;
+import dev.anvil.api.v1.DiffRequest;
+import dev.anvil.api.v1.Differences;
+import dev.anvil.api.v1.GetChangeRequest;
+import dev.anvil.api.v1.GetHistoryRequest;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.HistoryServiceGrpc;
+import dev.anvil.api.v1.ListBranchesRequest;
+import dev.anvil.api.v1.ListBranchesResponse;
+import dev.anvil.api.v1.ListDeletedBucketsRequest;
+import dev.anvil.api.v1.ListDeletedBucketsResponse;
+import dev.anvil.api.v1.ListSnapshotsRequest;
+import dev.anvil.api.v1.ListSnapshotsResponse;
+import dev.anvil.api.v1.LockSnapshotRequest;
+import dev.anvil.api.v1.MergeRequest;
+import dev.anvil.api.v1.PurgeObjectRequest;
+import dev.anvil.api.v1.PurgeObjectResponse;
+import dev.anvil.api.v1.PutHistorySettingsRequest;
+import dev.anvil.api.v1.RestoreRequest;
+import dev.anvil.api.v1.Snapshot;
+import dev.anvil.api.v1.UndeleteBucketRequest;
+import dev.anvil.api.v1.UndeleteRequest;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.metadata.audit.AuditLog;
+import dev.anvil.metadata.bucket.Buckets;
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.history.Branches;
+import dev.anvil.metadata.history.BucketChangeRequest;
+import dev.anvil.metadata.history.BucketChanges;
+import dev.anvil.metadata.history.BucketHistories;
+import dev.anvil.metadata.history.BucketSnapshots;
+import dev.anvil.metadata.usage.RegionalUsageStore;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.BucketName;
+import dev.anvil.model.ObjectKey;
+import dev.anvil.model.PointInTime;
+import dev.anvil.model.TenantId;
+import dev.anvil.runtime.failure.ServiceFailure;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Executes the calls for the history of buckets that a gateway has authorized. */
+@Component
+@ConditionalOnGlobalDatabase
+@ConditionalOnRegionalDatabase
+final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBase {
+    /** How long a call works on a change before it returns. */
+    static final Duration CHANGE_WAIT = Duration.ofSeconds(2);
+
+    private final Buckets buckets;
+    private final BucketHistories histories;
+    private final BucketChanges changes;
+    private final BucketSnapshots snapshots;
+    private final Branches branches;
+    private final RegionalUsageStore usage;
+    private final AuditLog audit;
+    private final DatabaseSpace space;
+
+    BucketHistoryService(
+            Buckets buckets,
+            BucketHistories histories,
+            BucketChanges changes,
+            BucketSnapshots snapshots,
+            Branches branches,
+            RegionalUsageStore usage,
+            AuditLog audit,
+            DatabaseSpace space) {
+        this.buckets = buckets;
+        this.histories = histories;
+        this.changes = changes;
+        this.snapshots = snapshots;
+        this.branches = branches;
+        this.usage = usage;
+        this.audit = audit;
+        this.space = space;
+    }
+
+    @Override
+    public void getHistory(GetHistoryRequest request, StreamObserver<History> observer) {
+        UnaryResponseSender.send(
+                observer,
+                describe(bucket(request.getBucket(), request.getTenantId()).id()));
+    }
+
+    private History describe(BucketId bucket) {
+        History.Builder history = HistoryProtoConverter.message(histories.describe(bucket), usage.of(List.of(bucket)));
+        snapshots.schedules(bucket).forEach(schedule -> history.addSchedules(HistoryProtoConverter.message(schedule)));
+        changes.list(bucket).forEach(change -> history.addChanges(HistoryProtoConverter.message(change)));
+        branches.describe(bucket).ifPresent(branch -> history.setBranch(HistoryProtoConverter.message(branch)));
+        return history.build();
+    }
+
+    @Override
+    public void putHistorySettings(PutHistorySettingsRequest request, StreamObserver<History> observer) {
+        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+        if (request.hasSchedules()) {
+            List<BucketSnapshots.Schedule> schedules = request.getSchedules().getSchedulesList().stream()
+                    .map(schedule -> read(schedule, HistoryProtoConverter::schedule))
+                    .toList();
+            record(
+                    "snapshot.schedule",
+                    bucket,
+                    schedules.size() + " schedules",
+                    () -> snapshots.setSchedules(bucket.id(), schedules));
+        }
+        if (request.hasRetention() || request.getDefaultRetention()) {
+            Duration retention = request.hasRetention() ? HistoryProtoConverter.duration(request.getRetention()) : null;
+            String detail = retention == null ? "default" : retention.toSeconds() + " s";
+            record("history.retention", bucket, detail, () -> histories.setRetention(bucket.id(), retention));
+        }
+        UnaryResponseSender.send(observer, describe(bucket.id()));
+    }
+
+    @Override
+    public void restore(RestoreRequest request, StreamObserver<ChangeResponse> observer) {
+        Bucket source = bucket(request.getBucket(), request.getTenantId());
+        Bucket target =
+                request.getTargetBucket().isEmpty() ? source : bucket(request.getTargetBucket(), request.getTenantId());
+        PointInTime at = pointInTime(request.getAt());
+        if (at == null && source.id().equals(target.id())) {
+            throw ServiceFailure.invalid("a restore needs a time or a snapshot");
+        }
+        BucketChangeRequest change = BucketChangeRequest.restore(
+                target.id(),
+                new BucketId(source.id().value(), at),
+                prefix(request.getPrefix()),
+                request.getSingleKey());
+        String detail = source.name() + "/" + change.prefix() + " as it was at " + (at == null ? "the present" : at);
+        UnaryResponseSender.send(observer, execute(change, request.getOptions(), "bucket.restore", target, detail));
+    }
+
+    @Override
+    public void undelete(UndeleteRequest request, StreamObserver<ChangeResponse> observer) {
+        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+        BucketChangeRequest change = BucketChangeRequest.undelete(
+                bucket.id(),
+                pointInTime(request.getDeletedAfter()),
+                prefix(request.getPrefix()),
+                request.getSingleKey());
+        String detail = bucket.name() + "/" + change.prefix();
+        UnaryResponseSender.send(observer, execute(change, request.getOptions(), "object.undelete", bucket, detail));
+    }
+
+    @Override
+    public void merge(MergeRequest request, StreamObserver<ChangeResponse> observer) {
+        Bucket branch = bucket(request.getBucket(), request.getTenantId());
+        Bucket target = bucket(request.getTargetBucket(), request.getTenantId());
+        BucketChangeRequest change = BucketChangeRequest.merge(target.id(), branch.id(), request.getOverwrite());
+        String detail = "started from " + branch.name() + (change.overwrite() ? ", overwriting conflicts" : "");
+        UnaryResponseSender.send(observer, execute(change, request.getOptions(), "branch.merge", target, detail));
+    }
+
+    private ChangeResponse execute(
+            BucketChangeRequest change, ChangeOptions options, String action, Bucket target, String detail) {
+        if (options.getDryRun()) {
+            return ChangeResponse.newBuilder()
+                    .setDryRun(preview(change, options.getPageToken()))
+                    .build();
+        }
+        space.requireForAddition();
+        UUID id = audit.attempt(
+                action,
+                target.name().value(),
+                detail,
+                () -> changes.start(change, HistoryProtoConverter.retention(options)));
+        return ChangeResponse.newBuilder()
+                .setChange(HistoryProtoConverter.message(changes.await(target.id(), id, CHANGE_WAIT)))
+                .build();
+    }
+
+    private Differences preview(BucketChangeRequest change, String pageToken) {
+        return HistoryProtoConverter.message(
+                changes.preview(change, read(pageToken, HistoryProtoConverter::pageStart)));
+    }
+
+    @Override
+    public void getChange(GetChangeRequest request, StreamObserver<BucketChange> observer) {
+        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+        UUID id = read(request.getChangeId(), UUID::fromString);
+        UnaryResponseSender.send(observer, HistoryProtoConverter.message(changes.await(bucket.id(), id, CHANGE_WAIT)));
+    }
+
+    /** The differences between two states are those that a restore of the second one would make to the first one. */
+    @Override
+    public void diff(DiffRequest request, StreamObserver<Differences> observer) {
+        Bucket first = bucket(request.getBucket(), request.getTenantId());
+        Bucket second =
+                request.getOtherBucket().isEmpty() ? first : bucket(request.getOtherBucket(), request.getTenantId());
+        BucketChangeRequest change = BucketChangeRequest.restore(
+                new BucketId(first.id().value(), pointInTime(request.getAt())),
+                new BucketId(second.id().value(), pointInTime(request.getOtherAt())),
+                prefix(request.getPrefix()),
+                false);
+        UnaryResponseSender.send(observer, preview(change, request.getPageToken()));
+    }
+
+    @Override
+    public void purgeObject(PurgeObjectRequest request, StreamObserver<PurgeObjectResponse> observer) {
+        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+        ObjectKey key = read(request.getKey(), ObjectKey::new);
+        long versions = audit.attempt(
+                "object.purge", bucket.name().value(), key.value(), () -> histories.purge(bucket.id(), key));
+        UnaryResponseSender.send(
+                observer, PurgeObjectResponse.newBuilder().setVersions(versions).build());
+    }
+
+    @Override
+    public void createSnapshot(CreateSnapshotRequest request, StreamObserver<Snapshot> observer) {
+        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+        PointInTime.SnapshotName name =
+                request.getName().isEmpty() ? snapshots.defaultName() : snapshotName(request.getName());
+        Instant lock = request.hasLockedUntil() ? HistoryProtoConverter.instant(request.getLockedUntil()) : null;
+        String detail = lock == null ? name.value() : name + ", locked until " + lock;
+        BucketSnapshots.Snapshot created = audit.attempt(
+                "snapshot.create", bucket.name().value(), detail, () -> snapshots.create(bucket.id(), name, lock));
+        UnaryResponseSender.send(observer, HistoryProtoConverter.message(created, bucket.name()));
+    }
+
+    @Override
+    public void lockSnapshot(LockSnapshotRequest request, StreamObserver<Snapshot> observer) {
+        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+        PointInTime.SnapshotName name = snapshotName(request.getName());
+        Instant until = HistoryProtoConverter.instant(request.getLockedUntil());
+        BucketSnapshots.Snapshot locked = audit.attempt(
+                "snapshot.lock",
+                bucket.name().value(),
+                name + " until " + until,
+                () -> snapshots.lock(bucket.id(), name, until));
+        UnaryResponseSender.send(observer, HistoryProtoConverter.message(locked, bucket.name()));
+    }
+
+    @Override
+    public void listSnapshots(ListSnapshotsRequest request, StreamObserver<ListSnapshotsResponse> observer) {
+        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+        ListSnapshotsResponse.Builder response = ListSnapshotsResponse.newBuilder();
+        snapshots
+                .list(bucket.id())
+                .forEach(one -> response.addSnapshots(HistoryProtoConverter.message(one, bucket.name())));
+        UnaryResponseSender.send(observer, response.build());
+    }
+
+    @Override
+    public void deleteSnapshot(DeleteSnapshotRequest request, StreamObserver<DeleteSnapshotResponse> observer) {
+        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+        PointInTime.SnapshotName name = snapshotName(request.getName());
+        record("snapshot.delete", bucket, name.value(), () -> snapshots.delete(bucket.id(), name));
+        UnaryResponseSender.send(observer, DeleteSnapshotResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void createBranch(CreateBranchRequest request, StreamObserver<CreateBranchResponse> observer) {
+        space.requireForAddition();
+        Bucket base = bucket(request.getBucket(), request.getTenantId());
+        BucketName name = read(request.getBranch(), BucketName::new);
+        PointInTime at = pointInTime(request.getAt());
+        Duration lifetime =
+                request.hasExpiresAfter() ? HistoryProtoConverter.duration(request.getExpiresAfter()) : null;
+        Long quota = request.hasQuotaBytes() ? request.getQuotaBytes() : null;
+        Branches.Branch branch = audit.attempt(
+                "branch.create",
+                name.value(),
+                "from " + base.name(),
+                () -> branches.create(base, at, name, lifetime, quota));
+        UnaryResponseSender.send(
+                observer,
+                CreateBranchResponse.newBuilder()
+                        .setBranch(HistoryProtoConverter.message(branch))
+                        .build());
+    }
+
+    @Override
+    public void listBranches(ListBranchesRequest request, StreamObserver<ListBranchesResponse> observer) {
+        ListBranchesResponse.Builder response = ListBranchesResponse.newBuilder();
+        branches.list(bucket(request.getBucket(), request.getTenantId()).id())
+                .forEach(branch -> response.addBranches(HistoryProtoConverter.message(branch)));
+        UnaryResponseSender.send(observer, response.build());
+    }
+
+    @Override
+    public void deleteBranch(DeleteBranchRequest request, StreamObserver<DeleteBranchResponse> observer) {
+        Bucket branch = bucket(request.getBucket(), request.getTenantId());
+        record("branch.delete", branch, "deleted", () -> branches.delete(branch.id()));
+        UnaryResponseSender.send(observer, DeleteBranchResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void listDeletedBuckets(
+            ListDeletedBucketsRequest request, StreamObserver<ListDeletedBucketsResponse> observer) {
+        ListDeletedBucketsResponse.Builder response = ListDeletedBucketsResponse.newBuilder();
+        buckets.listDeleted(read(request.getTenantId(), TenantId::parse))
+                .forEach(bucket -> response.addBuckets(HistoryProtoConverter.message(bucket)));
+        UnaryResponseSender.send(observer, response.build());
+    }
+
+    @Override
+    public void undeleteBucket(UndeleteBucketRequest request, StreamObserver<History> observer) {
+        BucketName name = read(request.getBucket(), BucketName::new);
+        TenantId tenant = read(request.getTenantId(), TenantId::parse);
+        Bucket bucket =
+                audit.attempt("bucket.undelete", name.value(), "brought back", () -> buckets.undelete(name, tenant));
+        UnaryResponseSender.send(observer, describe(bucket.id()));
+    }
+
+    private Bucket bucket(String name, String tenant) {
+        return buckets.getLocal(read(name, BucketName::new), read(tenant, TenantId::parse));
+    }
+
+    private void record(String action, Bucket bucket, String detail, Runnable change) {
+        boolean _ = audit.attempt(action, bucket.name().value(), detail, () -> {
+            change.run();
+            return true;
+        });
+    }
+
+    private static @Nullable PointInTime pointInTime(String text) {
+        return text.isEmpty() ? null : read(text, PointInTime::parse);
+    }
+
+    private static PointInTime.SnapshotName snapshotName(String text) {
+        return read(text, PointInTime.SnapshotName::new);
+    }
+
+    /** A prefix is as long as a key at most. */
+    private static String prefix(String text) {
+        return text.isEmpty() ? text : read(text, ObjectKey::new).value();
+    }
+}

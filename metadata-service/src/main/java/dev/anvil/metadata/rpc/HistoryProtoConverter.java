@@ -1,0 +1,171 @@
+package dev.anvil.metadata.rpc;
+
+import com.google.protobuf.Timestamp;
+import dev.anvil.api.v1.Branch;
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.ChangeOptions;
+import dev.anvil.api.v1.Difference;
+import dev.anvil.api.v1.Differences;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.MassDeletion;
+import dev.anvil.api.v1.Snapshot;
+import dev.anvil.api.v1.SnapshotSchedule;
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.attribute.RetentionMode;
+import dev.anvil.catalogue.peer.PostgresTextValidator;
+import dev.anvil.metadata.bucket.DeletedBucket;
+import dev.anvil.metadata.history.Branches;
+import dev.anvil.metadata.history.BucketHistories;
+import dev.anvil.metadata.history.BucketSnapshots;
+import dev.anvil.metadata.history.DifferencePage;
+import dev.anvil.metadata.usage.BucketUsage;
+import dev.anvil.model.BucketName;
+import dev.anvil.model.PointInTime;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the messages of the history. */
+final class HistoryProtoConverter {
+    private HistoryProtoConverter() {}
+
+    static History.Builder message(BucketHistories.History history, BucketUsage usage) {
+        History.Builder message = History.newBuilder()
+                .setRetention(message(history.retention()))
+                .setDefaultRetention(history.defaultRetention())
+                .setEarliest(message(history.earliest()))
+                .setNow(message(history.now()))
+                .setHistoryBytes(usage.historyBytes())
+                .setSnapshotBytes(usage.snapshotBytes());
+        BucketHistories.MassDeletion deletion = history.massDeletion();
+        if (deletion != null) {
+            message.setMassDeletion(MassDeletion.newBuilder()
+                    .setUndoAt(PointInTime.Time.justBefore(deletion.started()).toString())
+                    .setStarted(message(deletion.started()))
+                    .setObjects(deletion.objects()));
+        }
+        return message;
+    }
+
+    static BucketChange message(dev.anvil.metadata.history.BucketChange change) {
+        Instant published = change.published();
+        return BucketChange.newBuilder()
+                .setChangeId(change.id().toString())
+                .setKind(BucketChange.Kind.valueOf(change.kind().name()))
+                .setState(BucketChange.State.valueOf(change.state().name()))
+                .setPrefix(change.prefix())
+                .setStarted(message(change.started()))
+                .setAdded(change.added())
+                .setReplaced(change.replaced())
+                .setDeleted(change.deleted())
+                .setBytes(change.bytes())
+                .addAllConflicts(change.conflicts())
+                .setUndoAt(
+                        published == null
+                                ? ""
+                                : PointInTime.Time.justBefore(published).toString())
+                .build();
+    }
+
+    static Differences message(DifferencePage page) {
+        Differences.Builder message = Differences.newBuilder();
+        page.differences()
+                .forEach(difference -> message.addDifferences(Difference.newBuilder()
+                        .setKey(difference.key())
+                        .setKind(Difference.Kind.valueOf(difference.kind().name()))
+                        .setSize(difference.size())
+                        .setConflict(difference.conflict())));
+        String next = page.next();
+        if (next != null) {
+            message.setNextPageToken(Base64.getUrlEncoder().encodeToString(next.getBytes(StandardCharsets.UTF_8)));
+        }
+        return message.build();
+    }
+
+    /** Returns the least key of a page. */
+    static String pageStart(String token) {
+        return PostgresTextValidator.of(
+                "the page token", new String(Base64.getUrlDecoder().decode(token), StandardCharsets.UTF_8));
+    }
+
+    static Snapshot message(BucketSnapshots.Snapshot snapshot, BucketName bucket) {
+        Snapshot.Builder message = Snapshot.newBuilder()
+                .setName(snapshot.name().value())
+                .setCreated(message(snapshot.created()))
+                .setBucketName(
+                        snapshot.name().nameOf(bucket).map(BucketName::value).orElse(""));
+        setIfPresent(snapshot.lockedUntil(), message::setLockedUntil);
+        setIfPresent(snapshot.expires(), message::setExpires);
+        return message.build();
+    }
+
+    static SnapshotSchedule message(BucketSnapshots.Schedule schedule) {
+        return SnapshotSchedule.newBuilder()
+                .setEvery(message(schedule.every()))
+                .setKeep(message(schedule.keep()))
+                .setLocked(schedule.locked())
+                .build();
+    }
+
+    static BucketSnapshots.Schedule schedule(SnapshotSchedule message) {
+        return new BucketSnapshots.Schedule(
+                duration(message.getEvery()), duration(message.getKeep()), message.getLocked());
+    }
+
+    static Branch message(Branches.Branch branch) {
+        Branch.Builder message = Branch.newBuilder()
+                .setName(branch.name().value())
+                .setBaseBucket(branch.base().value())
+                .setBaseTime(message(branch.baseTime()));
+        setIfPresent(branch.expires(), message::setExpires);
+        setIfPresent(branch.lastMerged(), message::setLastMerged);
+        return message.build();
+    }
+
+    static dev.anvil.api.v1.DeletedBucket message(DeletedBucket bucket) {
+        return dev.anvil.api.v1.DeletedBucket.newBuilder()
+                .setName(bucket.name().value())
+                .setDeleted(message(bucket.deleted()))
+                .setExpires(message(bucket.expires()))
+                .build();
+    }
+
+    static @Nullable Retention retention(ChangeOptions options) {
+        return options.hasRetainUntil()
+                ? new Retention(
+                        options.getComplianceMode() ? RetentionMode.COMPLIANCE : RetentionMode.GOVERNANCE,
+                        instant(options.getRetainUntil()))
+                : null;
+    }
+
+    /** Whole seconds are sufficient for all times and durations that clients set. */
+    static Instant instant(Timestamp message) {
+        return Instant.ofEpochSecond(Math.clamp(message.getSeconds(), 0, Instant.MAX.getEpochSecond()));
+    }
+
+    static Duration duration(com.google.protobuf.Duration message) {
+        return Duration.ofSeconds(message.getSeconds());
+    }
+
+    private static Timestamp message(Instant time) {
+        return Timestamp.newBuilder()
+                .setSeconds(time.getEpochSecond())
+                .setNanos(time.getNano())
+                .build();
+    }
+
+    private static com.google.protobuf.Duration message(Duration duration) {
+        return com.google.protobuf.Duration.newBuilder()
+                .setSeconds(duration.toSeconds())
+                .build();
+    }
+
+    private static void setIfPresent(@Nullable Instant time, Consumer<Timestamp> setter) {
+        if (time != null) {
+            setter.accept(message(time));
+        }
+    }
+}

@@ -1,0 +1,402 @@
+-- Restores, undeletions and merges. A change has three steps, and only the second one is visible:
+--
+-- 1. It is prepared in pages: each key that is to change gets a staged row. Writers note their keys meanwhile.
+-- 2. One short transaction publishes it: from then on the staged rows are the first layer of the bucket.
+-- 3. It is applied in pages: each staged row replaces the row of its key, with the time of the second step. A writer
+--    does the same for its key before it changes it.
+
+-- A change as it would begin now, for start_change and for dry runs. p_at is the state that a restore returns to, or
+-- the time after which the objects of an undeletion were deleted.
+create or replace function describe_change(
+    p_kind text, p_bucket uuid, p_source uuid, p_at text, p_prefix text, p_single_key boolean, p_overwrite boolean
+) returns bucket_change
+language plpgsql stable as $$
+declare
+    c bucket_change;
+begin
+    if (select count(*) from bucket where bucket_id in (p_bucket, p_source) and not closed)
+            < (case when p_bucket = p_source then 1 else 2 end) then
+        perform refuse('NO_SUCH_BUCKET');
+    elsif p_kind = 'MERGE' and not exists (select from bucket where bucket_id = p_source and base_id = p_bucket) then
+        perform refuse('INVALID_BUCKET_STATE', 'a branch can only be merged into the bucket from which it was created');
+    end if;
+    c.change_id := gen_random_uuid();
+    c.bucket_id := p_bucket;
+    c.kind := p_kind;
+    c.state := 'PREPARING';
+    c.prefix := p_prefix;
+    c.from_key := p_prefix;
+    c.below_key := case when p_single_key then p_prefix || chr(1) else after_prefix(p_prefix) end;
+    c.cut := 'infinity';
+    c.source_id := p_source;
+    c.source_at := case
+        when p_kind <> 'UNDELETE' then resolve_time(p_source, p_at)
+        when p_at collate "C" >= 'a' then resolve_time(p_source, p_at)
+        else coalesce(p_at::timestamptz, '-infinity') end;
+    c.overwrite := p_overwrite;
+    return c;
+end $$;
+
+-- The last object that a key had before it was deleted; null if it was not deleted after p_after.
+create or replace function last_deleted_version(p_bucket bucket, p_key text, p_after timestamptz) returns object_version
+language plpgsql stable as $$
+declare
+    -- A deletion of all versions removes them in any order.
+    most_versions constant integer := 1000;
+    marker object_version := find_version(p_bucket.bucket_id, p_key, null);
+    last object_version;
+begin
+    if since_of(marker) > p_after then
+        select * into last from object_version
+        where bucket_id = p_bucket.bucket_id and key = p_key and not latest and not delete_marker
+        order by ordinal desc limit 1;
+    end if;
+    if last.key is null then
+        select (version).* into last from (
+            select version, until from object_history
+            where bucket_id = p_bucket.bucket_id and key = p_key and until > p_after and not (version).delete_marker
+            order by until desc limit case when p_bucket.versioning = 0 then 1 else most_versions end) as recent
+        order by (version).ordinal desc, until desc limit 1;
+    end if;
+    if last.key is null and since_of(marker) > p_after then
+        last := version_in(layers_of(p_bucket.base_id, p_bucket.base_at), p_key);
+    end if;
+    return last;
+end $$;
+
+create or replace function without_acl(p_version object_version) returns object_version
+language plpgsql immutable as $$
+begin
+    p_version.attributes := nullif(p_version.attributes - 'acl', '{}');
+    return p_version;
+end $$;
+
+-- The differences that a change makes among the next keys, in order. `wanted` is the row that the key gets. The last
+-- row has no kind; its key is the from_key that continues, or null.
+--
+-- It is a three-way comparison: a key changes if the source differs from the base, and it has a conflict if the target
+-- differs from both. The base of a restore is the target itself.
+create or replace function differences_of(c bucket_change, p_limit integer)
+returns table (key text, kind text, size bigint, conflict boolean, wanted object_version) language plpgsql stable
+set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set jit = off as $$
+declare
+    source_bucket bucket := (select b from bucket b where b.bucket_id = c.source_id);
+    target layer[] := layers_of(c.bucket_id, c.cut);
+    source layer[] := layers_of(c.source_id, c.source_at);
+    base layer[] := case
+        when c.kind = 'EXTRACT' then '{}'
+        when c.kind <> 'MERGE' then target
+        when source_bucket.merged_at is null then layers_of(source_bucket.base_id, source_bucket.base_at)
+        else layers_of(c.source_id, source_bucket.merged_at) end;
+    candidates record := candidate_keys(base, source, c.from_key, c.below_key, p_limit);
+    keys text[] := candidates.keys;
+    in_target object_version[] := versions_in(target, keys);
+    in_source object_version[] := case when c.kind <> 'UNDELETE' then versions_in(source, keys) end;
+    in_base object_version[] := case when base = target then in_target else versions_in(base, keys) end;
+    present object_version;
+    former object_version;
+begin
+    for i in 1 .. cardinality(keys) loop
+        key := keys[i];
+        present := in_target[i];
+        if c.kind <> 'UNDELETE' then
+            wanted := in_source[i];
+        elsif is_object(present) then
+            continue;
+        else
+            wanted := last_deleted_version(source_bucket, key, c.source_at);
+        end if;
+        former := in_base[i];
+        -- As in a copy, an access control list does not pass from one bucket to another.
+        if c.source_id <> c.bucket_id and c.kind <> 'EXTRACT' then
+            wanted := without_acl(wanted);
+            present := without_acl(present);
+            former := without_acl(former);
+        end if;
+        continue when is_same_state(wanted, former) or is_same_state(wanted, present);
+        kind := case when not is_object(wanted) then 'DELETED' when is_object(present) then 'REPLACED' else 'ADDED' end;
+        size := case when is_object(wanted) then wanted.size else present.size end;
+        conflict := not c.overwrite and not is_same_state(present, former);
+        return next;
+    end loop;
+    key := candidates.next;
+    kind := null;
+    return next;
+end $$;
+
+-- The differences that a change would make to the bucket as it is at p_bucket_at, from a key on.
+create or replace function preview_change(
+    p_kind text, p_bucket uuid, p_source uuid, p_at text, p_prefix text, p_single_key boolean, p_overwrite boolean,
+    p_bucket_at text, p_from text, p_limit integer
+) returns table (key text, kind text, size bigint, conflict boolean) language plpgsql stable as $$
+declare
+    c bucket_change := describe_change(p_kind, p_bucket, p_source, p_at, p_prefix, p_single_key, p_overwrite);
+begin
+    c.cut := resolve_time(p_bucket, p_bucket_at);
+    c.from_key := greatest(c.from_key, p_from);
+    return query select d.key, d.kind, d.size, d.conflict from differences_of(c, p_limit) d;
+end $$;
+
+-- Returns the id of the new change, or null if another one is running.
+create or replace function start_change(
+    p_kind text, p_bucket uuid, p_source uuid, p_at text, p_prefix text, p_single_key boolean, p_overwrite boolean,
+    p_retention_mode smallint, p_retain_until timestamptz
+) returns uuid
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+declare
+    kept_changes constant integer := 20;
+    bucket_cut timestamptz;
+    source_cut timestamptz;
+    c bucket_change;
+begin
+    if exists (select from bucket where bucket_id = p_bucket and change_id is not null) then
+        return null;
+    end if;
+    bucket_cut := cut_bucket(p_bucket);
+    if exists (select from bucket where bucket_id = p_bucket and change_id is not null) then
+        return null;
+    end if;
+    source_cut := case when p_source = p_bucket then bucket_cut else cut_bucket(p_source) end;
+    c := describe_change(p_kind, p_bucket, p_source, p_at, p_prefix, p_single_key, p_overwrite);
+    if p_kind = 'RESTORE' and p_source <> p_bucket and exists (
+            select from list_layers(p_bucket, null, p_prefix, '', '', 1, 10000) l where l.key < c.below_key) then
+        perform refuse('BUCKET_NOT_EMPTY', 'the target already has objects with this prefix: choose an empty bucket');
+    end if;
+    delete from bucket_change where change_id in (
+        select change_id from bucket_change where bucket_id = p_bucket order by cut desc offset kept_changes - 1);
+    insert into bucket_change (
+        change_id, bucket_id, kind, state, prefix, from_key, below_key, cut, source_id, source_at, overwrite,
+        retention_mode, retain_until)
+    values (
+        c.change_id, p_bucket, c.kind, c.state, c.prefix, c.from_key, c.below_key, bucket_cut, p_source,
+        least(c.source_at, source_cut), c.overwrite, p_retention_mode, p_retain_until);
+    update bucket set change_id = c.change_id where bucket_id = p_bucket;
+    return c.change_id;
+end $$;
+
+create or replace function delete_marker_of(p_bucket uuid, p_key text, p_commit uuid) returns object_version
+language plpgsql immutable as $$
+declare
+    marker object_version;
+begin
+    marker.bucket_id := p_bucket;
+    marker.key := p_key;
+    marker.commit_id := p_commit;
+    marker.size := 0;
+    marker.part_count := 0;
+    marker.delete_marker := true;
+    marker.copied := false;
+    marker.etag := '';
+    return marker;
+end $$;
+
+-- Counts a staged row, or with p_sign = -1 its removal.
+create or replace function count_difference(c bucket_change, p_kind text, p_size bigint, p_sign integer)
+returns bucket_change language plpgsql immutable as $$
+begin
+    c.added := c.added + p_sign * (p_kind = 'ADDED')::integer;
+    c.replaced := c.replaced + p_sign * (p_kind = 'REPLACED')::integer;
+    c.deleted := c.deleted + p_sign * (p_kind = 'DELETED')::integer;
+    c.bytes := c.bytes + p_sign * p_size;
+    return c;
+end $$;
+
+-- Stages the differences among the next keys, until the deadline.
+create or replace function stage_differences(c bucket_change, p_limit integer, p_deadline timestamptz)
+returns bucket_change language plpgsql as $$
+declare
+    most_conflicts constant integer := 100;
+    versioning smallint := (select b.versioning from bucket b where b.bucket_id = c.bucket_id);
+    d record;
+    staged object_version;
+begin
+    for d in select * from differences_of(c, p_limit) loop
+        c.from_key := d.key;
+        exit when d.kind is null or staged.key is not null and clock_timestamp() > p_deadline;
+        if d.conflict then
+            c.conflicts := (c.conflicts || d.key)[:most_conflicts];
+            continue;
+        end if;
+        if d.kind = 'DELETED' then
+            staged := without_versioning(delete_marker_of(c.change_id, d.key, gen_random_uuid()));
+        else
+            staged := without_versioning(clone_version(d.wanted, c.change_id));
+            staged.retention_mode := c.retention_mode;
+            staged.retain_until := c.retain_until;
+        end if;
+        staged.version_id := case when versioning = 1 then staged.commit_id else null_version() end;
+        staged.modified := c.cut;
+        staged.since := c.cut;
+        insert into object_version values (staged.*);
+        c := count_difference(c, d.kind, staged.size, 1);
+    end loop;
+    return c;
+end $$;
+
+-- Takes up to p_limit keys (null: all) that clients have written since the change began. Their new state stays, or it
+-- is a conflict.
+create or replace function check_written_keys(c bucket_change, p_limit integer, p_reclaim_delay interval)
+returns bucket_change language plpgsql as $$
+declare
+    keys text[];
+    before object_version[];
+    after object_version[];
+    staged object_version;
+    gone object_version[] := '{}';
+begin
+    with deleted as (
+        delete from written_key
+        where ctid = any (array(select ctid from written_key where change_id = c.change_id limit p_limit))
+        returning key)
+    select array_agg(distinct key) filter (where exists (
+        select from object_version o where o.bucket_id = c.change_id and o.key = deleted.key and o.latest offset 0))
+    into keys from deleted;
+    if keys is null then
+        return c;
+    end if;
+    before := versions_in(layers_of(c.bucket_id, c.cut), keys);
+    after := versions_in(layers_of(c.bucket_id, 'infinity'), keys);
+    for i in 1 .. cardinality(keys) loop
+        continue when is_same_state(before[i], after[i]);
+        if c.kind = 'MERGE' and not c.overwrite then
+            c.conflicts := (c.conflicts || keys[i])[:100];
+            continue;
+        end if;
+        delete from object_version where bucket_id = c.change_id and key = keys[i] and latest returning * into staged;
+        gone := gone || staged;
+        c := count_difference(
+            c, case when staged.delete_marker then 'DELETED' when is_object(before[i]) then 'REPLACED' else 'ADDED' end,
+            staged.size, -1);
+    end loop;
+    perform release_versions(gone, p_reclaim_delay);
+    return c;
+end $$;
+
+-- Replaces the row of a key by its staged row, if it has one. No reader sees a difference.
+create or replace function apply_staged_row(p_bucket bucket, p_key text) returns void
+language plpgsql as $$
+declare
+    staged object_version;
+    present object_version;
+begin
+    delete from object_version where bucket_id = p_bucket.change_id and key = p_key and latest returning * into staged;
+    if not found then
+        return;
+    end if;
+    select * into present from object_version where bucket_id = p_bucket.bucket_id and key = p_key and latest;
+    if staged.delete_marker and p_bucket.versioning = 0 and p_bucket.base_id is null then
+        delete from object_version where bucket_id = p_bucket.bucket_id and key = p_key and latest;
+        if found then
+            perform add_to_history(present, p_bucket.published), add_event(present, true),
+                note_usage(p_bucket.bucket_id, -1, -1, -present.size, 0, present.size);
+        end if;
+        return;
+    end if;
+    if staged.part_count > 0 then
+        -- A copy reads the parts under the locks of the blobs.
+        perform from blob where blob_id = any (blobs_of(staged)) order by blob_id for update;
+        update version_part set bucket_id = p_bucket.bucket_id
+        where bucket_id = p_bucket.change_id and commit_id = staged.commit_id;
+    end if;
+    staged.bucket_id := p_bucket.bucket_id;
+    staged.version_id := null;
+    staged.since := p_bucket.published;
+    perform place_version(p_bucket.versioning, present, staged, '{}', '{}', null);
+end $$;
+
+-- Gives a key the row that readers see for it, so that the functions that change keys need not know layers. This
+-- changes no answer, for any time. The caller holds the lock of the key.
+create or replace function settle_key(p_bucket uuid, p_key text) returns void
+language plpgsql as $$
+declare
+    b bucket;
+    inherited object_version;
+begin
+    select * into b from bucket where bucket_id = p_bucket and layered;
+    if b.published is not null then
+        perform apply_staged_row(b, p_key);
+    elsif b.change_id is not null then
+        insert into written_key values (b.change_id, p_key);
+    end if;
+    if b.base_id is null
+            or exists (select from object_version where bucket_id = p_bucket and key = p_key and latest) then
+        return;
+    end if;
+    inherited := version_in(layers_of(b.base_id, b.base_at), p_key);
+    if is_object(inherited) then
+        inherited := without_versioning(clone_version(inherited, p_bucket));
+        inherited.since := '-infinity';
+        insert into object_version values (inherited.*);
+        perform note_usage(p_bucket, 1, 1, inherited.size, 0);
+    end if;
+end $$;
+
+-- Executes the next step of a change, and returns whether there was one. A step takes about p_step; one that applies
+-- rows holds the lock of the bucket alone, and is followed by a pause. Nothing happens during the pause, or if another
+-- process is executing a step.
+create or replace function advance_change(p_change uuid, p_limit integer, p_step interval, p_reclaim_delay interval)
+returns boolean
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+declare
+    c bucket_change;
+    b bucket;
+    deadline timestamptz;
+    staged_key text;
+begin
+    select * into c from bucket_change
+    where change_id = p_change and state in ('PREPARING', 'APPLYING')
+        and not coalesce(paused_until between clock_timestamp() and clock_timestamp() + p_step, false)
+    for update skip locked;
+    if not found then
+        return false;
+    elsif c.state = 'APPLYING' then
+        perform lock_bucket_exclusively(c.bucket_id);
+        deadline := clock_timestamp() + p_step;
+        select * into b from bucket where bucket_id = c.bucket_id;
+        for staged_key in
+            select key from object_version where bucket_id = p_change and latest and key >= c.from_key
+            order by key limit p_limit
+        loop
+            perform apply_staged_row(b, staged_key);
+            c.from_key := staged_key;
+            exit when clock_timestamp() > deadline;
+        end loop;
+        c.paused_until := clock_timestamp() + p_step / 2;
+        if not exists (select from object_version where bucket_id = p_change and latest and key >= c.from_key) then
+            c.state := 'DONE';
+        end if;
+    elsif c.from_key is not null then
+        perform lock_bucket(c.bucket_id);
+        c := stage_differences(c, p_limit, clock_timestamp() + p_step);
+    elsif exists (select from written_key where change_id = p_change offset p_limit) then
+        perform lock_bucket(c.bucket_id);
+        c := check_written_keys(c, 10 * p_limit, p_reclaim_delay);
+    else
+        c.published := cut_bucket(c.bucket_id);
+        c := check_written_keys(c, null, p_reclaim_delay);
+        if c.conflicts = '{}' then
+            c.state := 'APPLYING';
+            c.from_key := '';
+            update bucket set
+                published = c.published,
+                mass_deletion = case when c.kind in ('MERGE', 'EXTRACT') then mass_deletion end
+            where bucket_id = c.bucket_id;
+            update bucket set merged_at = c.source_at where bucket_id = c.source_id and c.kind = 'MERGE';
+            update bucket set expires = now() where bucket_id = c.source_id and c.kind = 'EXTRACT';
+        end if;
+    end if;
+    if c.conflicts <> '{}' then
+        perform lock_bucket_exclusively(c.bucket_id);
+        insert into discarded_bucket values (p_change);
+        c.state := 'CONFLICT';
+        c.published := null;
+    end if;
+    if c.state in ('DONE', 'CONFLICT') then
+        update bucket set change_id = null, published = null where bucket_id = c.bucket_id;
+    end if;
+    update bucket_change set
+        state = c.state, from_key = c.from_key, published = c.published, paused_until = c.paused_until,
+        added = c.added, replaced = c.replaced, deleted = c.deleted, bytes = c.bytes, conflicts = c.conflicts
+    where change_id = p_change;
+    return true;
+end $$;

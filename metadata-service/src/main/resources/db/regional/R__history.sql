@@ -1,0 +1,359 @@
+-- How rows enter the history, and how they leave it.
+
+-- The time of a change of a key that is made now. It is later than the former change and than the last cut, also if
+-- the clock was set back.
+create or replace function next_time(p_cut timestamptz, p_former timestamptz) returns timestamptz language sql volatile
+as $$ select greatest(clock_timestamp(), greatest(p_cut, p_former) + interval '1 microsecond') $$;
+
+-- Waits for the running changes of objects, and returns a time after all of them and before all later ones. So the
+-- state at this time, or at an earlier one, never changes.
+create or replace function cut_bucket(p_bucket uuid) returns timestamptz
+language plpgsql as $$
+declare
+    new_cut timestamptz;
+begin
+    perform lock_bucket_exclusively(p_bucket);
+    update bucket set cut = next_time(cut, greatest(
+        history_from,
+        (select changed from bucket_usage where bucket_id = p_bucket),
+        (select max(changed) from usage_delta where bucket_id = p_bucket)))
+    where bucket_id = p_bucket and not closed
+    returning cut into new_cut;
+    if not found then
+        perform refuse('NO_SUCH_BUCKET');
+    end if;
+    return new_cut;
+end $$;
+
+-- Keeps a row that is deleted or overwritten. Its references to blobs now belong to the history. The caller records
+-- the usage.
+create or replace function add_to_history(p_version object_version, p_until timestamptz) returns void
+language plpgsql as $$
+begin
+    insert into object_history (bucket_id, since, until, key, version)
+    values (p_version.bucket_id, since_of(p_version), p_until, p_version.key, p_version);
+    perform remember_commit(p_version);
+end $$;
+
+-- Returns a row for another bucket, or the same one, with its own parts and references to the same blobs. If the
+-- content was deleted since the caller read it, the transaction has to be repeated (rule DEAD).
+create or replace function clone_version(p_version object_version, p_bucket uuid) returns object_version
+language plpgsql as $$
+declare
+    clone object_version := p_version;
+    parts integer := 0;
+    blobs uuid[];
+begin
+    clone.bucket_id := p_bucket;
+    clone.commit_id := gen_random_uuid();
+    clone.origin := content_id(p_version);
+    clone.copied := true;
+    if clone.part_count > 0 then
+        insert into version_part (bucket_id, commit_id, part_number, start, size, blob_id, etag, checksums)
+        select p_bucket, clone.commit_id, part_number, start, size, blob_id, etag, checksums
+        from version_part where bucket_id = p_version.bucket_id and commit_id = p_version.commit_id;
+        get diagnostics parts = row_count;
+    end if;
+    blobs := blobs_of(clone);
+    if parts <> clone.part_count or not true = all (array(
+            select state = 1 from blob where blob_id = any (blobs) order by blob_id for update)) then
+        raise serialization_failure using message = format('the content of %s was deleted', p_version.key);
+    end if;
+    -- A blob is a part of an object only once.
+    update blob set refs = refs + 1 where blob_id = any (blobs);
+    return clone;
+end $$;
+
+-- Called before the tags or the access control list of a version change: keeps the former ones in the history. The
+-- caller holds the lock of the key, and stores the result in `since`.
+create or replace function keep_former_settings(p_stored object_version) returns timestamptz
+language plpgsql as $$
+declare
+    changed timestamptz := next_time((select cut from bucket where bucket_id = p_stored.bucket_id), p_stored.since);
+begin
+    insert into object_history (bucket_id, since, until, key, version)
+    values (
+        p_stored.bucket_id, since_of(p_stored), changed, p_stored.key, clone_version(p_stored, p_stored.bucket_id));
+    perform note_usage(p_stored.bucket_id, 0, 0, 0, 0, p_stored.size, changed);
+    return changed;
+end $$;
+
+-- Removes the parts and the references of rows that were deleted for good. Returns the size of the blobs that died.
+create or replace function release_versions(p_versions object_version[], p_reclaim_delay interval) returns bigint
+language plpgsql as $$
+declare
+    blobs uuid[] := array(select blob_id from unnest(p_versions) where blob_id is not null);
+    v record;
+begin
+    for v in select bucket_id, commit_id from unnest(p_versions) where part_count > 0 loop
+        with gone as (delete from version_part where bucket_id = v.bucket_id and commit_id = v.commit_id returning *)
+        select blobs || array_agg(blob_id) filter (where blob_id is not null) into blobs from gone;
+    end loop;
+    perform change_references('{}', blobs, p_reclaim_delay);
+    return (select coalesce(sum(length), 0) from blob where blob_id = any (blobs) and state = 2);
+end $$;
+
+-- The times whose state is needed: by snapshots, by branches, for the next merge, and by changes that are prepared.
+-- They are added under the exclusive lock of the bucket.
+create or replace function held_times(p_bucket uuid) returns timestamptz[]
+language plpgsql stable as $$
+begin
+    return array(
+        select at from snapshot where bucket_id = p_bucket
+        union select base_at from bucket where base_id = p_bucket
+        union select merged_at from bucket where bucket_id = p_bucket and merged_at is not null
+        union select cut from bucket_change where bucket_id = p_bucket and state = 'PREPARING'
+        union select source_at from bucket_change
+            where source_id = p_bucket and state = 'PREPARING' and kind <> 'UNDELETE');
+end $$;
+
+-- A time that still holds rows although it is no longer needed; null if there is none.
+create or replace function released_time(p_bucket uuid) returns timestamptz
+language plpgsql stable as $$
+declare
+    held timestamptz := '-infinity';
+    needed timestamptz[];
+begin
+    loop
+        select held_at into held from object_history
+        where bucket_id = p_bucket and held_at > held order by held_at limit 1;
+        exit when not found;
+        needed := coalesce(needed, held_times(p_bucket));
+        exit when held <> all (needed);
+    end loop;
+    return held;
+end $$;
+
+-- Up to p_limit buckets with a history after p_after, by id. `oldest` is the time at which their oldest row left that
+-- is not known to be held. `due` tells whether expire_history has anything to do with p_before.
+create or replace function buckets_with_history(p_after uuid, p_limit integer, p_default_retention interval)
+returns table (bucket_id uuid, oldest timestamptz, before timestamptz, due boolean) language plpgsql stable
+set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+declare
+    retention interval;
+begin
+    for place in 1 .. p_limit loop
+        select h.bucket_id, case when h.held_at = '-infinity' then h.until end into bucket_id, oldest
+        from object_history h where h.bucket_id > p_after order by h.bucket_id, h.held_at, h.until limit 1;
+        exit when not found;
+        p_after := bucket_id;
+        select coalesce(b.history_retention, p_default_retention) into retention
+        from bucket b where b.bucket_id = p_after;
+        before := case when retention > '0' then now() - retention end;
+        due := oldest <= coalesce(before, 'infinity') or released_time(p_after) is not null;
+        return next;
+    end loop;
+end $$;
+
+-- Examines up to p_limit of the oldest rows that left until p_before (null: any), or of those that a released time
+-- held. Rows that are still needed are marked, so that they are not read again; the others are deleted.
+create or replace function expire_history(
+    p_bucket uuid, p_before timestamptz, p_limit integer, p_reclaim_delay interval,
+    out examined integer, out freed_bytes bigint
+) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+declare
+    most_parts constant integer := 10000;
+    needed timestamptz[];
+    released timestamptz;
+    page tid[];
+    page_bytes bigint;
+    newest timestamptz;
+    held_bytes bigint := 0;
+    gone object_version[];
+begin
+    perform lock_history(p_bucket), lock_bucket(p_bucket);
+    needed := held_times(p_bucket);
+    released := released_time(p_bucket);
+    select array_agg(row_id), count(*), sum(size), max(until) into page, examined, page_bytes, newest
+    from (
+        select *, sum(parts) over (order by until rows unbounded preceding) - parts as parts_before
+        from (
+            select ctid as row_id, until, (version).size, (version).part_count as parts from object_history
+            where bucket_id = p_bucket and held_at = coalesce(released, '-infinity')
+                and until <= coalesce(case when released is null then p_before end, 'infinity')
+            order by until limit p_limit) as oldest) as counted
+    where parts_before < most_parts;
+    freed_bytes := 0;
+    if examined = 0 then
+        return;
+    end if;
+    if cardinality(needed) > 0 then
+        with kept as (
+            update object_history h set
+                held_at = (select max(t) from unnest(needed) as t where t >= h.since and t < h.until)
+            where h.ctid = any (page) and exists (select from unnest(needed) as t where t >= h.since and t < h.until)
+            returning (h.version).size)
+        select coalesce(sum(size), 0) into held_bytes from kept;
+    end if;
+    -- The rows that were updated have another ctid.
+    with deleted as (delete from object_history where ctid = any (page) returning version)
+    select array_agg(version) into gone from deleted;
+    freed_bytes := release_versions(gone, p_reclaim_delay);
+    update bucket set history_from = newest where bucket_id = p_bucket and history_from < newest;
+    insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes)
+    values (
+        p_bucket, 0, 0, 0, 0, held_bytes - page_bytes,
+        held_bytes - case when released is null then 0 else page_bytes end);
+end $$;
+
+-- Deletes up to p_limit rows of a discarded bucket. Returns false if no such bucket is left.
+create or replace function delete_discarded_rows(p_limit integer, p_reclaim_delay interval) returns boolean
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+declare
+    most_parts constant integer := 10000;
+    discarded uuid;
+    gone object_version[];
+begin
+    select bucket_id into discarded from discarded_bucket order by bucket_id limit 1 for update skip locked;
+    if not found then
+        return false;
+    end if;
+    with deleted as (
+        delete from object_version o
+        where o.bucket_id = discarded and o.latest and o.key = any (array(
+            select key from (
+                select key, sum(part_count) over (order by key) - part_count as parts_before from object_version
+                where bucket_id = discarded and latest order by key limit p_limit) as page
+            where parts_before < most_parts))
+        returning o::object_version as version)
+    select array_agg(version) into gone from deleted;
+    perform release_versions(gone, p_reclaim_delay);
+    delete from written_key where ctid = any (array(
+        select ctid from written_key where change_id = discarded limit p_limit));
+    if gone is null and not found then
+        delete from discarded_bucket where bucket_id = discarded;
+        delete from bucket_usage where bucket_id = discarded;
+    end if;
+    return true;
+end $$;
+
+-- Deletes up to p_limit rows of a key for good, the latest one last, and their clones in the branches of the bucket.
+-- Returns how many of the rows of the bucket itself were objects.
+create or replace function purge_object(
+    p_bucket uuid, p_key text, p_limit integer, p_reclaim_delay interval, out objects integer, out more boolean
+) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+declare
+    b bucket;
+    family uuid[] := '{}';
+    level uuid[] := array[p_bucket];
+    locked snapshot;
+    contents uuid[];
+    member uuid;
+    gone object_version[] := '{}';
+    v object_version;
+    h object_history;
+begin
+    while cardinality(level) > 0 loop
+        perform lock_bucket_exclusively(id) from unnest(level) as id;
+        family := family || level;
+        level := array(select bucket_id from bucket where base_id = any (level) order by bucket_id);
+    end loop;
+    select * into b from bucket where bucket_id = p_bucket and not closed;
+    if not found then
+        perform refuse('NO_SUCH_BUCKET');
+    elsif is_object(version_in(layers_of(b.base_id, b.base_at), p_key)) then
+        perform refuse('INVALID_BUCKET_STATE', 'the bucket from which this branch was created has the object as well:'
+            ' purge it there first');
+    end if;
+    perform settle_key(p_bucket, p_key);
+    if exists (
+            select from object_version o where bucket_id = p_bucket and key = p_key and latest and is_held(o, false)
+            union all
+            select from object_version o
+            where bucket_id = p_bucket and key = p_key and not latest and is_held(o, false)) then
+        perform refuse('OBJECT_LOCKED', 'a version of the object is protected by retention or a legal hold');
+    end if;
+    select * into locked from snapshot s
+    where s.bucket_id = any (family) and s.locked_until > now()
+        and is_object(version_in(layers_of(s.bucket_id, s.at), p_key))
+    order by s.locked_until desc limit 1;
+    if found then
+        perform refuse('OBJECT_LOCKED', format(
+            'the snapshot "%s" contains the object and is locked until %s', locked.name,
+            time_text(locked.locked_until)));
+    end if;
+    contents := array(
+        (select content_id(version) from object_history where bucket_id = p_bucket and key = p_key limit p_limit)
+        union all
+        (select content_id(o) from object_version o
+        where bucket_id = p_bucket and key = p_key and not latest order by ordinal limit p_limit));
+    more := cardinality(contents) > 0;
+    if not more then
+        contents := array(
+            select content_id(o) from object_version o where bucket_id = p_bucket and key = p_key and latest);
+    end if;
+    foreach member in array family || array(
+            select change_id from bucket where bucket_id = any (family) and change_id is not null) loop
+        for h in
+            delete from object_history
+            where bucket_id = member and key = p_key and content_id(version) = any (contents) returning *
+        loop
+            gone := gone || h.version;
+            insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes)
+            values (
+                member, 0, 0, 0, 0, -(h.version).size,
+                case when h.held_at = '-infinity' then 0 else -(h.version).size end);
+        end loop;
+        for v in
+            delete from object_version o
+            where bucket_id = member and key = p_key and not latest and content_id(o) = any (contents) returning *
+        loop
+            gone := gone || v;
+            perform note_purged_version(v);
+        end loop;
+        delete from object_version o
+        where bucket_id = member and key = p_key and latest and content_id(o) = any (contents)
+            and not exists (select from object_version where bucket_id = member and key = p_key and not latest)
+        returning * into v;
+        if found then
+            gone := gone || v;
+            perform note_purged_version(v);
+        end if;
+    end loop;
+    select count(*) into objects from unnest(gone) where bucket_id = p_bucket and not delete_marker;
+    perform release_versions(gone, p_reclaim_delay);
+end $$;
+
+create or replace function note_purged_version(p_gone object_version) returns void
+language plpgsql as $$
+begin
+    perform remember_commit(p_gone), add_event(p_gone, true), note_deleted_version(p_gone), note_usage(
+        p_gone.bucket_id, -(p_gone.latest and not p_gone.delete_marker)::integer, -(not p_gone.delete_marker)::integer,
+        -p_gone.size, 0);
+end $$;
+
+-- Marks the buckets in which clients have deleted or overwritten unusually many objects in the last hour: at five
+-- times the highest rate of the week before, and at least 1,000, or 100 that were a tenth of the bucket. Only
+-- deletions after the last restore count.
+create or replace function note_mass_deletions() returns void
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+declare
+    least_rate constant integer := 20;
+    active uuid;
+    restored timestamptz;
+    usual bigint;
+    unusual record;
+begin
+    delete from removal_count where ctid = any (array(
+        select ctid from removal_count where minute < now() - interval '8 days' limit 100000));
+    update bucket set mass_deletion = null where mass_deletion < now() - interval '7 days';
+    for active in
+        select distinct bucket_id from removal_count where minute > now() - interval '5 minutes' and objects >= least_rate
+    loop
+        select coalesce(max(published), '-infinity') into restored from bucket_change
+        where bucket_id = active and kind in ('RESTORE', 'UNDELETE');
+        select coalesce(max(objects), 0) into usual from removal_count
+        where bucket_id = active and minute <= now() - interval '1 hour';
+        select min(minute) as minute, sum(objects) as objects into unusual from removal_count
+        where bucket_id = active and minute > now() - interval '1 hour' and first_change > restored
+            and objects >= greatest(least_rate, 5 * usual);
+        if unusual.objects >= least(1000, greatest(100, (
+                select (objects + unusual.objects) / 10 from bucket_usage where bucket_id = active))) then
+            -- The deletions may have begun in the last seconds of the minute before.
+            update bucket set mass_deletion = (
+                select min(first_change) from removal_count
+                where bucket_id = active and minute >= unusual.minute - interval '1 minute' and first_change > restored)
+            where bucket_id = active and not coalesce(mass_deletion > greatest(restored, history_from), false);
+        end if;
+    end loop;
+end $$;

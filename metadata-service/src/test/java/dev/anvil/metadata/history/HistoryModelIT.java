@@ -1,0 +1,376 @@
+package dev.anvil.metadata.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.metadata.Invariants;
+import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.ObjectKey;
+import dev.anvil.model.PointInTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Executes random operations, and compares the present and every remembered past state of all buckets with a model.
+ * Restores and merges advance in small steps between the other operations. {@code -Danvil.history.runs=N} sets the
+ * number of runs, {@code -Danvil.seed=N} repeats one.
+ */
+class HistoryModelIT {
+    private static final List<String> KEYS = List.of("a", "a/1", "a/2", "a/b/3", "b", "b/1", "c");
+    private static final int STEPS = 150;
+
+    /** @param id that of the write that brought the content */
+    private record Content(long id, long size, String tag) {}
+
+    /** @param content null for a delete marker */
+    private record Version(boolean isNull, @Nullable Content content) {}
+
+    /**
+     * @param wanted the keys that change; empty for those that are deleted
+     * @param differed the keys that were not as at the start during some step
+     */
+    private record RunningChange(
+            UUID id,
+            Map<String, Content> atStart,
+            Map<String, Optional<Content>> wanted,
+            Set<String> differed,
+            boolean overwrite,
+            boolean conflict,
+            @Nullable ModelBucket mergedBranch,
+            Map<String, Content> source) {}
+
+    private static final class ModelBucket {
+        final BucketId id;
+        final @Nullable ModelBucket base;
+        final Map<String, Deque<Version>> versions = new HashMap<>();
+        final Map<BucketId, Map<String, Content>> past = new LinkedHashMap<>();
+        Versioning versioning = Versioning.OFF;
+        Map<String, Content> mergeBase;
+
+        @Nullable
+        RunningChange change;
+
+        boolean published;
+
+        ModelBucket(BucketId id, @Nullable ModelBucket base, Map<String, Content> state) {
+            this.id = id;
+            this.base = base;
+            this.mergeBase = state;
+            state.forEach(this::write);
+        }
+
+        Deque<Version> versionsOf(String key) {
+            return versions.computeIfAbsent(key, _ -> new ArrayDeque<>());
+        }
+
+        void write(String key, @Nullable Content content) {
+            boolean isNull = versioning != Versioning.ENABLED;
+            versionsOf(key).removeIf(version -> isNull && version.isNull());
+            if (content != null || versioning != Versioning.OFF) {
+                versionsOf(key).push(new Version(isNull, content));
+            }
+        }
+
+        Map<String, Content> state() {
+            Map<String, Content> state = new TreeMap<>();
+            versions.forEach((key, all) -> {
+                if (all.peek() instanceof Version(boolean _, Content content) && content != null) {
+                    state.put(key, content);
+                }
+            });
+            return state;
+        }
+    }
+
+    private final HistoryFixture history = new HistoryFixture();
+    private final RegionalCatalogue catalogue = history.catalogue;
+    private final List<ModelBucket> buckets = new ArrayList<>();
+    private Random random = new Random(0);
+    private long counter;
+
+    @Test
+    void everyStateIsThatOfTheModel() {
+        long first = Long.getLong("anvil.seed", new Random().nextLong());
+        try (history) {
+            for (int run = 0; run < Integer.getInteger("anvil.history.runs", 4); run++) {
+                System.out.println("HistoryModelIT seed " + (first + run));
+                run(first + run);
+            }
+        }
+    }
+
+    private void run(long seed) {
+        random = new Random(seed);
+        ModelBucket root = new ModelBucket(history.bucket(Versioning.OFF), null, Map.of());
+        buckets.add(root);
+        for (int step = 0; step < STEPS; step++) {
+            ModelBucket bucket = any(buckets);
+            // Every second run has versioning for most of the time.
+            if (seed % 2 == 0 && step % 30 == 10 && root.change == null) {
+                root.versioning = random.nextInt(4) == 0 ? Versioning.SUSPENDED : Versioning.ENABLED;
+                catalogue.buckets.setVersioning(root.id, root.versioning);
+            }
+            act(bucket);
+            compare(bucket.id, bucket.state());
+            ModelBucket other = any(buckets);
+            Map.Entry<BucketId, Map<String, Content>> state = anyState(other);
+            compare(state.getKey(), state.getValue());
+        }
+        Invariants.hold(catalogue);
+        deleteEverything();
+    }
+
+    private void act(ModelBucket bucket) {
+        String key = any(KEYS);
+        switch (random.nextInt(24)) {
+            case 0, 1, 2, 3 -> {
+                catalogue.put(bucket.id, key, ++counter);
+                bucket.write(key, new Content(counter, counter, ""));
+            }
+            case 4 -> {
+                history.putMultipart(bucket.id, key, ++counter);
+                bucket.write(key, new Content(counter, counter, ""));
+            }
+            case 5 -> copy(bucket, key);
+            case 6, 7 -> {
+                catalogue.delete(bucket.id, key);
+                bucket.write(key, null);
+            }
+            case 8 -> {
+                if (bucket.versionsOf(key).poll() != null) {
+                    catalogue.delete(
+                            bucket.id, key, catalogue.find(bucket.id, key).version());
+                }
+            }
+            case 9 -> {
+                Content content = bucket.state().get(key);
+                if (content != null) {
+                    history.tag(bucket.id, key, "v" + ++counter);
+                    boolean isNull = bucket.versionsOf(key).pop().isNull();
+                    bucket.versionsOf(key)
+                            .push(new Version(isNull, new Content(content.id(), content.size(), "v" + counter)));
+                }
+            }
+            case 10 -> bucket.past.put(history.snapshot(bucket.id, "s" + ++counter), bucket.state());
+            case 11, 12 -> bucket.past.put(history.now(bucket.id), bucket.state());
+            case 13 -> expire(bucket);
+            case 14 -> {
+                if (buckets.size() < 4) {
+                    Map.Entry<BucketId, Map<String, Content>> state = anyState(bucket);
+                    buckets.add(new ModelBucket(history.branch(state.getKey()), bucket, state.getValue()));
+                }
+            }
+            case 15, 16 -> startRestore(bucket);
+            case 17, 18 -> startMerge(bucket);
+            default ->
+                buckets.forEach(each -> IntStream.range(0, random.nextInt(5)).forEach(_ -> advance(each)));
+        }
+    }
+
+    private void copy(ModelBucket bucket, String key) {
+        Map.Entry<BucketId, Map<String, Content>> source = anyState(any(buckets));
+        String from = any(KEYS);
+        Content content = source.getValue().get(from);
+        if (content != null) {
+            catalogue.commits.copy(RegionalCatalogue.copy(source.getKey(), from, bucket.id, key));
+            bucket.write(key, new Content(++counter, content.size(), content.tag()));
+        }
+    }
+
+    /** Deletes a snapshot or the whole history. The times that the catalogue still offers must keep their state. */
+    private void expire(ModelBucket bucket) {
+        BucketId state = anyState(bucket).getKey();
+        if (state.at() instanceof PointInTime.SnapshotName name) {
+            history.snapshots.delete(bucket.id, name);
+            bucket.past.remove(state);
+        } else {
+            int[] steps = {1 + random.nextInt(5)};
+            catalogue.expiry.dropWhile(bucket.id, () -> steps[0]-- > 0);
+        }
+        catalogue.expireHistory();
+        catalogue.usage.aggregate();
+        Instant earliest = history.histories.describe(bucket.id).earliest();
+        bucket.past
+                .keySet()
+                .removeIf(past -> past.at() instanceof PointInTime.Time time
+                        && time.value().isBefore(earliest));
+    }
+
+    private void startRestore(ModelBucket bucket) {
+        Map.Entry<BucketId, Map<String, Content>> source = anyState(bucket);
+        String prefix = any(List.of("", "", "a", "a/", "b"));
+        boolean singleKey = !prefix.isEmpty() && random.nextInt(4) == 0;
+        Predicate<String> selected = key -> singleKey ? key.equals(prefix) : key.startsWith(prefix);
+        BucketChangeRequest request = BucketChangeRequest.restore(bucket.id, source.getKey(), prefix, singleKey);
+        start(bucket, request, selected, bucket.state(), source.getValue(), null);
+    }
+
+    private void startMerge(ModelBucket branch) {
+        ModelBucket target = branch.base;
+        if (target != null) {
+            BucketChangeRequest request = BucketChangeRequest.merge(target.id, branch.id, random.nextBoolean());
+            start(target, request, _ -> true, branch.mergeBase, branch.state(), branch);
+        }
+    }
+
+    private void start(
+            ModelBucket target,
+            BucketChangeRequest request,
+            Predicate<String> selected,
+            Map<String, Content> base,
+            Map<String, Content> source,
+            @Nullable ModelBucket branch) {
+        Map<String, Content> present = target.state();
+        Map<String, Optional<Content>> wanted = new TreeMap<>();
+        KEYS.stream()
+                .filter(key -> selected.test(key) && differ(source, base, key) && differ(source, present, key))
+                .forEach(key -> wanted.put(key, Optional.ofNullable(source.get(key))));
+        List<String> conflicts = wanted.keySet().stream()
+                .filter(key -> !request.overwrite() && differ(present, base, key))
+                .toList();
+        List<DifferencePage.Difference> preview =
+                history.changes.preview(request, "").differences();
+        assertThat(preview).map(DifferencePage.Difference::key).containsExactlyElementsOf(wanted.keySet());
+        assertThat(preview).filteredOn(DifferencePage.Difference::conflict).hasSameSizeAs(conflicts);
+        if (target.change == null) {
+            UUID id = history.changes.start(request, null);
+            target.change = new RunningChange(
+                    id, present, wanted, new HashSet<>(), request.overwrite(), !conflicts.isEmpty(), branch, source);
+            target.published = false;
+        }
+    }
+
+    private void advance(ModelBucket bucket) {
+        RunningChange change = bucket.change;
+        if (change == null) {
+            return;
+        }
+        Map<String, Content> before = bucket.state();
+        List<String> written = change.wanted().keySet().stream()
+                .filter(key -> differ(before, change.atStart(), key))
+                .toList();
+        history.changes.advance(change.id(), 1 + random.nextInt(4), Duration.ofMillis(random.nextInt(2)));
+        BucketChange actual = history.state(bucket.id, change.id());
+        if (!bucket.published) {
+            change.differed().addAll(written);
+        }
+        if (actual.state() == BucketChange.State.CONFLICT) {
+            assertThat(change.conflict() || !change.differed().isEmpty())
+                    .as("a reason for the conflict")
+                    .isTrue();
+        } else if (actual.published() != null && !bucket.published) {
+            assertThat(change.conflict()).as("a conflict at the start").isFalse();
+            assertThat(change.overwrite() || written.isEmpty())
+                    .as("no conflict with %s", written)
+                    .isTrue();
+            change.wanted().forEach((key, content) -> {
+                // A key that was changed and changed back may count as written or not.
+                boolean kept = written.contains(key)
+                        || (change.differed().contains(key)
+                                && shown(bucket.id, key).equals(shown(before.get(key))));
+                if (!kept) {
+                    bucket.write(key, content.orElse(null));
+                }
+            });
+            bucket.published = true;
+            bucket.past.put(bucket.id.at(PointInTime.Time.justBefore(actual.published())), before);
+            ModelBucket branch = change.mergedBranch();
+            if (branch != null) {
+                branch.mergeBase = change.source();
+            }
+        }
+        if (!actual.isRunning()) {
+            bucket.change = null;
+        }
+    }
+
+    private void compare(BucketId bucket, Map<String, Content> state) {
+        String prefix = any(List.of("", "", "a", "a/"));
+        String delimiter = any(List.of("", "/"));
+        Map<String, Long> expected = new TreeMap<>();
+        state.forEach((key, content) -> {
+            if (key.startsWith(prefix)) {
+                int at = delimiter.isEmpty() ? -1 : key.indexOf(delimiter, prefix.length());
+                expected.put(at < 0 ? key : key.substring(0, at + 1), at < 0 ? content.size() : -1);
+            }
+        });
+        assertThat(history.list(bucket, prefix, delimiter, 1 + random.nextInt(6)))
+                .as("%s", bucket)
+                .isEqualTo(expected);
+        for (String key : KEYS) {
+            assertThat(shown(bucket, key)).as("%s in %s", key, bucket).isEqualTo(shown(state.get(key)));
+        }
+    }
+
+    /** The size is that of the blobs, so that they are compared as well. */
+    private String shown(BucketId bucket, String key) {
+        return history.find(bucket, key)
+                .map(object -> object.parts().stream()
+                                .mapToLong(part -> part.blob().length())
+                                .sum()
+                        + object.attributes().tags().stream().map(Tag::value).collect(Collectors.joining()))
+                .orElse("none");
+    }
+
+    private static String shown(@Nullable Content content) {
+        return content == null ? "none" : content.size() + content.tag();
+    }
+
+    /** No blob may remain when all buckets are empty and their history has expired. */
+    private void deleteEverything() {
+        for (ModelBucket bucket : buckets) {
+            while (bucket.change != null) {
+                advance(bucket);
+            }
+        }
+        for (ModelBucket bucket : buckets.reversed()) {
+            compare(bucket.id, bucket.state());
+            bucket.past.forEach(this::compare);
+            history.snapshots.list(bucket.id).forEach(snapshot -> history.snapshots.delete(bucket.id, snapshot.name()));
+            if (bucket.base != null) {
+                history.discard(bucket.id);
+            } else {
+                KEYS.forEach(key -> history.histories.purge(bucket.id, new ObjectKey(key)));
+            }
+            catalogue.expireHistory();
+        }
+        buckets.clear();
+        assertThat(history.count("select count(*) from blob where state = 1")).isZero();
+    }
+
+    /** Returns the present or a remembered past. */
+    private Map.Entry<BucketId, Map<String, Content>> anyState(ModelBucket bucket) {
+        List<Map.Entry<BucketId, Map<String, Content>>> states = new ArrayList<>(bucket.past.entrySet());
+        states.add(Map.entry(bucket.id, bucket.state()));
+        return any(states);
+    }
+
+    private static boolean differ(Map<String, Content> first, Map<String, Content> second, String key) {
+        return !Objects.equals(first.get(key), second.get(key));
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}
