@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.Json;
 import dev.anvil.client.QuotaUpdate;
+import dev.anvil.client.XmlResponseElement;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,10 @@ final class BucketSettingsImport {
     }
 
     private String versioning() throws IOException, InterruptedException {
-        return Xml.text(find(minio, "versioning").orElse(""), "Status").orElse("");
+        Optional<String> document = find(minio, "versioning");
+        return document.isEmpty()
+                ? ""
+                : XmlResponseElement.parse(document.get()).text("Status");
     }
 
     private static String versioning(String status) {

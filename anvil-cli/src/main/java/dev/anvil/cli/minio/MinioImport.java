@@ -4,6 +4,7 @@ import dev.anvil.cli.connection.S3Access;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.client.XmlResponseElement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +17,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javax.xml.stream.XMLStreamException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,9 +165,13 @@ public final class MinioImport implements AutoCloseable {
     }
 
     private static List<String> buckets(S3Store store) throws IOException, InterruptedException {
+        String document = store.send(new StoreRequest("GET", "/")).body();
         try {
-            return Xml.texts(store.send(new StoreRequest("GET", "/")).body(), "Name");
-        } catch (XMLStreamException e) {
+            return XmlResponseElement.parse(document)
+                    .findAll("Name")
+                    .map(XmlResponseElement::text)
+                    .toList();
+        } catch (IOException e) {
             throw new IOException(store + " is no S3 store: " + e.getMessage(), e);
         }
     }

@@ -1,9 +1,8 @@
 package dev.anvil.cli.minio;
 
+import dev.anvil.model.crypto.Hashes;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -11,8 +10,6 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Signs requests with <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/sig-v4-header-based-auth.html">Signature
@@ -55,35 +52,16 @@ record RequestSigner(String region, String accessKey, String secretKey, String s
         String names = String.join(";", signed.keySet());
         canonical.append('\n').append(names).append('\n').append(CONTENT);
         String scope = time.substring(0, DATE_LENGTH) + "/" + region + "/s3/aws4_request";
-        String toSign = ALGORITHM + "\n" + time + "\n" + scope + "\n" + sha256(canonical.toString());
+        String toSign = ALGORITHM + "\n" + time + "\n" + scope + "\n" + Hashes.sha256Hex(canonical.toString());
         byte[] key = ("AWS4" + secretKey).getBytes(StandardCharsets.UTF_8);
         for (String part : scope.split("/", -1)) {
-            key = hmac(key, part);
+            key = Hashes.hmacSha256(key, part);
         }
         all.put(
                 "authorization",
                 ALGORITHM + " Credential=" + accessKey + "/" + scope + ", SignedHeaders=" + names + ", Signature="
-                        + HexFormat.of().formatHex(hmac(key, toSign)));
+                        + HexFormat.of().formatHex(Hashes.hmacSha256(key, toSign)));
         return all;
-    }
-
-    private static String sha256(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
-    }
-
-    private static byte[] hmac(byte[] key, String text) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JVM has HMAC-SHA-256", e);
-        }
     }
 
     /** Contains no secret. */

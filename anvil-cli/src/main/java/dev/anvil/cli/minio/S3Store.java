@@ -1,5 +1,6 @@
 package dev.anvil.cli.minio;
 
+import dev.anvil.client.XmlResponseElement;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -156,14 +157,15 @@ final class S3Store implements AutoCloseable {
     private StoreFailure failure(StoreRequest request, HttpResponse<?> response, byte[] body) {
         int status = response.statusCode();
         Map<String, String> headers = headers(response);
-        String text = new String(body, StandardCharsets.UTF_8);
-        String message = Xml.text(text, "Message").orElse(text);
+        XmlResponseElement error = errorOf(body);
+        String message =
+                error.text("Message").isEmpty() ? new String(body, StandardCharsets.UTF_8) : error.text("Message");
         return new StoreFailure(
                 status,
                 "true".equals(headers.get("x-amz-delete-marker"))
                         ? headers.getOrDefault("x-amz-version-id", "null")
                         : "",
-                status + " " + Xml.text(text, "Code").orElse("") + " from " + endpoint.getRawAuthority() + " for "
+                status + " " + error.text("Code") + " from " + endpoint.getRawAuthority() + " for "
                         + request.method() + " " + request.path() + ": "
                         + message.substring(0, Math.min(message.length(), MAX_MESSAGE)));
     }
@@ -177,5 +179,14 @@ final class S3Store implements AutoCloseable {
     @Override
     public String toString() {
         return endpoint.toString();
+    }
+
+    /** Responses to HEAD requests and those of proxies are no error documents. */
+    private static XmlResponseElement errorOf(byte[] body) {
+        try {
+            return XmlResponseElement.parse(body);
+        } catch (IOException _) {
+            return XmlResponseElement.ABSENT;
+        }
     }
 }

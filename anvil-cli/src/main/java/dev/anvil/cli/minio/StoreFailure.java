@@ -5,7 +5,6 @@ import java.util.Optional;
 
 /** The refusal of a request by a store. */
 final class StoreFailure extends IOException {
-    private static final long serialVersionUID = 1;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int METHOD_NOT_ALLOWED = 405;

@@ -1,9 +1,8 @@
 package dev.anvil.cli.minio;
 
 import dev.anvil.model.VersionId;
+import dev.anvil.s3.xml.UrlEncoding;
 import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -23,7 +22,7 @@ record StoreRequest(String method, String path, Map<String, String> parameters, 
     }
 
     static StoreRequest of(String method, String bucket, String key) {
-        return new StoreRequest(method, "/" + bucket + "/" + encode(key).replace("%2F", "/"));
+        return new StoreRequest(method, "/" + bucket + "/" + UrlEncoding.encodePath(key));
     }
 
     static StoreRequest of(String method, String bucket, ListedVersion version) {
@@ -50,18 +49,11 @@ record StoreRequest(String method, String path, Map<String, String> parameters, 
     URI at(URI endpoint) {
         String query = new TreeMap<>(parameters)
                 .entrySet().stream()
-                        .map(parameter -> encode(parameter.getKey()) + "=" + encode(parameter.getValue()))
+                        .map(parameter ->
+                                UrlEncoding.encode(parameter.getKey()) + "=" + UrlEncoding.encode(parameter.getValue()))
                         .collect(Collectors.joining("&"));
         return URI.create(endpoint.getScheme() + "://" + endpoint.getRawAuthority() + path
                 + (query.isEmpty() ? "" : "?" + query));
-    }
-
-    /** Encodes everything except the characters that Signature Version 4 leaves unchanged. */
-    static String encode(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8)
-                .replace("+", "%20")
-                .replace("*", "%2A")
-                .replace("%7E", "~");
     }
 
     @Override

@@ -1,9 +1,7 @@
 package dev.anvil.cli.minio;
 
+import dev.anvil.client.XmlResponseElement;
 import java.io.IOException;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -11,10 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import javax.xml.stream.XMLStreamConstants;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
 
 /** Reads all versions in a bucket, key by key. Keeps one page in memory. */
@@ -73,77 +67,48 @@ final class VersionListing {
         String document = store.send(next).body();
         try {
             parse(document);
-        } catch (XMLStreamException e) {
+        } catch (IOException e) {
             if (!withMetadata) {
                 throw new IOException(store + " sent an invalid listing: " + e.getMessage(), e);
             }
             // MinIO uses names of metadata as names of elements, even if XML does not allow their characters.
             withMetadata = false;
-            page.clear();
+
             fetch();
         }
     }
 
-    private void parse(String document) throws XMLStreamException {
-        XMLStreamReader reader = Xml.reader(document);
-        boolean truncated = false;
-        String nextKey = "";
-        String nextVersion = "";
-        while (reader.hasNext()) {
-            if (reader.next() == XMLStreamConstants.START_ELEMENT) {
-                switch (reader.getLocalName()) {
-                    case "IsTruncated" -> truncated = reader.getElementText().equals("true");
-                    case "NextKeyMarker" -> nextKey = decode(reader.getElementText());
-                    case "NextVersionIdMarker" -> nextVersion = reader.getElementText();
-                    case "Version", "DeleteMarker" -> page.add(version(reader));
-                    default -> {
-                        // Other elements describe the request.
-                    }
-                }
-            }
-        }
-        more = truncated;
-        keyMarker = nextKey;
-        versionMarker = nextVersion;
+    private void parse(String document) throws IOException {
+        XmlResponseElement listing = XmlResponseElement.parse(document);
+        listing.children().stream()
+                .filter(entry -> entry.name().equals("Version") || entry.name().equals("DeleteMarker"))
+                .map(VersionListing::version)
+                .forEach(page::add);
+        more = listing.text("IsTruncated").equals("true");
+        keyMarker = listing.decoded("NextKeyMarker");
+        versionMarker = listing.text("NextVersionIdMarker");
     }
 
-    private static ListedVersion version(XMLStreamReader reader) throws XMLStreamException {
-        boolean deleteMarker = reader.getLocalName().equals("DeleteMarker");
-        Map<String, String> fields = new HashMap<>();
-        @Nullable Map<String, String> metadata = null;
-        int depth = 1;
-        while (depth > 0) {
-            int event = reader.next();
-            if (event == XMLStreamConstants.END_ELEMENT) {
-                depth--;
-            } else if (event == XMLStreamConstants.START_ELEMENT) {
-                switch (reader.getLocalName()) {
-                    case "UserMetadata" -> {
-                        metadata = new HashMap<>();
-                        depth++;
-                    }
-                    case "Owner", "Internal" -> depth++;
-                    default -> {
-                        String name = reader.getLocalName().toLowerCase(Locale.ROOT);
-                        (depth == 1 || metadata == null ? fields : metadata).put(name, reader.getElementText());
-                    }
-                }
-            }
-        }
+    private static ListedVersion version(XmlResponseElement entry) {
+        String id = entry.text("VersionId");
+        String size = entry.text("Size");
         return new ListedVersion(
-                decode(fields.getOrDefault("key", "")),
-                fields.getOrDefault("versionid", "null").replace("-", ""),
-                deleteMarker,
-                Instant.parse(fields.getOrDefault("lastmodified", "")),
-                fields.getOrDefault("etag", "").replace("\"", ""),
-                Long.parseLong(fields.getOrDefault("size", "0")),
-                Optional.ofNullable(metadata)
-                        .map(found -> VersionSettings.of(
-                                found, VersionSettings.parseTags(fields.getOrDefault("usertags", ""))))
-                        .orElse(null));
+                entry.decoded("Key"),
+                id.isEmpty() ? "null" : id.replace("-", ""),
+                entry.name().equals("DeleteMarker"),
+                entry.time("LastModified"),
+                entry.text("ETag").replace("\"", ""),
+                size.isEmpty() ? 0 : Long.parseLong(size),
+                settings(entry));
     }
 
-    private static String decode(String text) {
-        return URLDecoder.decode(text, StandardCharsets.UTF_8);
+    /** Returns null if the listing has no metadata. */
+    private static @Nullable VersionSettings settings(XmlResponseElement entry) {
+        if (entry.findAll("UserMetadata").findAny().isEmpty()) {
+            return null;
+        }
+        Map<String, String> metadata = new HashMap<>();
+        entry.members("UserMetadata").forEach(item -> metadata.put(item.name().toLowerCase(Locale.ROOT), item.text()));
+        return VersionSettings.of(metadata, VersionSettings.parseTags(entry.text("UserTags")));
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.cli.minio;
 
+import dev.anvil.s3.xml.UrlEncoding;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -72,7 +73,7 @@ record VersionSettings(
 
     String encodedTags() {
         return tags.entrySet().stream()
-                .map(tag -> StoreRequest.encode(tag.getKey()) + "=" + StoreRequest.encode(tag.getValue()))
+                .map(tag -> UrlEncoding.encode(tag.getKey()) + "=" + UrlEncoding.encode(tag.getValue()))
                 .collect(Collectors.joining("&"));
     }
 

@@ -2,6 +2,8 @@ package dev.anvil.cli.minio;
 
 import dev.anvil.cli.minio.MinioImport.Mode;
 import dev.anvil.cli.minio.S3Store.Response;
+import dev.anvil.client.XmlResponseElement;
+import dev.anvil.s3.xml.XmlText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,9 +21,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import javax.xml.stream.XMLStreamConstants;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 
 /**
  * Copies versions of a bucket from one store to the other. The copies keep ids, times, parts and entity tags, because
@@ -30,8 +29,6 @@ import javax.xml.stream.XMLStreamReader;
 final class VersionTransfer {
     /** The version was overwritten or deleted after it was listed. */
     static final class ChangedException extends IOException {
-        private static final long serialVersionUID = 1;
-
         ChangedException(ListedVersion version) {
             super("it changed during the copy: " + version);
         }
@@ -140,15 +137,13 @@ final class VersionTransfer {
                 .body();
         List<String> ranges = new ArrayList<>();
         long start = 0;
-        try {
-            for (String size : Xml.texts(attributes, "Size")) {
-                long end = start + Long.parseLong(size);
-                ranges.add("bytes=" + start + "-" + (end - 1));
-                start = end;
-            }
-        } catch (XMLStreamException e) {
-            throw new IOException("invalid list of parts: " + e.getMessage(), e);
+        for (XmlResponseElement size :
+                XmlResponseElement.parse(attributes).findAll("Size").toList()) {
+            long end = start + Long.parseLong(size.text());
+            ranges.add("bytes=" + start + "-" + (end - 1));
+            start = end;
         }
+
         if (start != version.size() || ranges.isEmpty()) {
             throw new IOException("the sizes of its parts are unknown, because their numbers have gaps and it is"
                     + " encrypted or compressed. Upload it to MinIO again");
@@ -161,13 +156,14 @@ final class VersionTransfer {
         StoreRequest source = StoreRequest.of("GET", bucket, version);
         Response<InputStream> head = open(version, StoreRequest.of("HEAD", bucket, version));
         head.body().close();
-        String upload = Xml.text(
-                        to.send(StoreRequest.of("POST", bucket, version)
-                                        .with("uploads", "")
-                                        .with(headers(version, head))
-                                        .with(ranges.isEmpty() ? checksum(head, true) : Map.of()))
-                                .body(),
-                        "UploadId")
+        String upload = XmlResponseElement.parse(to.send(StoreRequest.of("POST", bucket, version)
+                                .with("uploads", "")
+                                .with(headers(version, head))
+                                .with(ranges.isEmpty() ? checksum(head, true) : Map.of()))
+                        .body())
+                .findAll("UploadId")
+                .map(XmlResponseElement::text)
+                .findFirst()
                 .orElseThrow(() -> new IOException(to + " has sent no upload id"));
         StoreRequest target = StoreRequest.of("", bucket, version.key()).with("uploadId", upload);
         try {
@@ -203,7 +199,7 @@ final class VersionTransfer {
                             target.as("POST").with(original(version)),
                             parts.append("</CompleteMultipartUpload>").toString())
                     .body();
-            requireSameTag(version, head, Xml.text(completed, "ETag").orElse(""));
+            requireSameTag(version, head, XmlResponseElement.parse(completed).text("ETag"));
         } catch (IOException | InterruptedException | RuntimeException e) {
             abort(target.as("DELETE"), e);
             throw e;
@@ -321,21 +317,7 @@ final class VersionTransfer {
 
     private static Map<String, String> tags(String document) throws IOException {
         Map<String, String> tags = new TreeMap<>();
-        try {
-            XMLStreamReader reader = Xml.reader(document);
-            String key = "";
-            while (reader.hasNext()) {
-                if (reader.next() == XMLStreamConstants.START_ELEMENT) {
-                    if (reader.getLocalName().equals("Key")) {
-                        key = reader.getElementText();
-                    } else if (reader.getLocalName().equals("Value")) {
-                        tags.put(key, reader.getElementText());
-                    }
-                }
-            }
-        } catch (XMLStreamException e) {
-            throw new IOException("invalid tags: " + e.getMessage(), e);
-        }
+        XmlResponseElement.parse(document).findAll("Tag").forEach(tag -> tags.put(tag.text("Key"), tag.text("Value")));
         return tags;
     }
 
@@ -373,8 +355,8 @@ final class VersionTransfer {
 
     private static String taggingDocument(Map<String, String> tags) {
         return tags.entrySet().stream()
-                .map(tag -> "<Tag><Key>" + Xml.escape(tag.getKey()) + "</Key><Value>" + Xml.escape(tag.getValue())
-                        + "</Value></Tag>")
+                .map(tag -> "<Tag><Key>" + XmlText.escape(tag.getKey()) + "</Key><Value>"
+                        + XmlText.escape(tag.getValue()) + "</Value></Tag>")
                 .collect(Collectors.joining("", "<Tagging><TagSet>", "</TagSet></Tagging>"));
     }
 

@@ -4,6 +4,7 @@ import dev.anvil.cli.output.ProgressBar;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectServiceClient;
 import dev.anvil.client.UploadedPartSummary;
+import dev.anvil.model.io.BulkInputStream;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -126,7 +127,7 @@ final class ParallelUpload {
     }
 
     /** A section of a file that several threads read. */
-    private static final class Section extends InputStream {
+    private static final class Section extends BulkInputStream {
         private final FileChannel file;
         private final long end;
         private long position;
@@ -135,12 +136,6 @@ final class ParallelUpload {
             this.file = file;
             this.position = offset;
             this.end = offset + length;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] buffer = new byte[1];
-            return read(buffer, 0, 1) < 0 ? -1 : buffer[0] & 0xff;
         }
 
         @Override

@@ -89,7 +89,7 @@ final class IdentityClient {
 
     String policy(IamIdentityType kind, String name, String policy) {
         return iam.call("Get" + kind.title() + POLICY, with(kind, name, POLICY_NAME, policy))
-                .document("PolicyDocument");
+                .decoded("PolicyDocument");
     }
 
     void putPolicy(IamIdentityType kind, String name, String policy, String document) {

@@ -25,6 +25,6 @@ public record IdentityInfo(
                 element.time("CreateDate"),
                 element.text("Description"),
                 element.child("PermissionsBoundary").text("PermissionsBoundaryArn"),
-                element.document("AssumeRolePolicyDocument"));
+                element.decoded("AssumeRolePolicyDocument"));
     }
 }

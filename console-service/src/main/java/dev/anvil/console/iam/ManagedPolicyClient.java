@@ -32,7 +32,7 @@ final class ManagedPolicyClient {
     String document(ManagedPolicyInfo policy) {
         return iam.call("GetPolicyVersion", Map.of(ARN, policy.arn(), VERSION, policy.version()))
                 .child("PolicyVersion")
-                .document("Document");
+                .decoded("Document");
     }
 
     /** Returns the links to the users, groups and roles that the policy is attached to, by their names. */

@@ -34,9 +34,7 @@ final class MarkdownRenderer {
             .attributeProviderFactory(_ -> MarkdownRenderer::setLinkAttributes)
             .build();
 
-    private static final class TooComplexException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
+    private static final class TooComplexException extends RuntimeException {}
 
     private final long startNanos = System.nanoTime();
 

@@ -4,6 +4,7 @@ import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import dev.anvil.model.io.LimitedInputStream;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
@@ -11,8 +12,6 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
-import java.io.FilterInputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,50 +83,16 @@ public final class GrpcMessageSizeLimiter {
         @Override
         public ReqT parse(InputStream message) {
             try {
-                return parser.parseFrom(new LimitedInputStream(message, maxBytes));
+                return parser.parseFrom(new LimitedInputStream(
+                        message,
+                        maxBytes,
+                        () -> Status.RESOURCE_EXHAUSTED
+                                .withDescription("the message has more than " + maxBytes + " bytes")
+                                .asRuntimeException()));
             } catch (InvalidProtocolBufferException e) {
                 throw Status.INVALID_ARGUMENT
                         .withDescription("invalid message: " + e.getMessage())
                         .withCause(e)
-                        .asRuntimeException();
-            }
-        }
-    }
-
-    private static final class LimitedInputStream extends FilterInputStream {
-        private final long maxBytes;
-        private long count;
-
-        LimitedInputStream(InputStream message, long maxBytes) {
-            super(message);
-            this.maxBytes = maxBytes;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            int read = super.read(bytes, offset, length);
-            add(Math.max(read, 0));
-            return read;
-        }
-
-        @Override
-        public long skip(long length) throws IOException {
-            long skipped = super.skip(length);
-            add(skipped);
-            return skipped;
-        }
-
-        private void add(long bytes) {
-            count += bytes;
-            if (count > maxBytes) {
-                throw Status.RESOURCE_EXHAUSTED
-                        .withDescription("the message has more than " + maxBytes + " bytes")
                         .asRuntimeException();
             }
         }

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.body;
 
+import dev.anvil.model.io.BulkInputStream;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.io.BufferedInputStream;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * followed by trailing headers. A single read never returns bytes of two chunks, so that a hash over the bytes read so
  * far covers exactly the chunk when {@link ChunkEndListener} is called.
  */
-final class AwsChunkedStream extends InputStream {
+final class AwsChunkedStream extends BulkInputStream {
     private static final int MAX_LINE_BYTES = 1024;
     /** Together with the length of a line, this limits the size of all trailing headers. Empty lines count as well. */
     private static final int MAX_TRAILER_LINES = 32;
@@ -45,12 +46,6 @@ final class AwsChunkedStream extends InputStream {
         this.in = new BufferedInputStream(in);
         this.signed = signed;
         this.chunkEndListener = chunkEndListener;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

@@ -1,11 +1,12 @@
 package dev.anvil.gateway.body;
 
+import dev.anvil.model.crypto.Hashes;
 import dev.anvil.signature.ChunkSignatureVerifier;
 import java.security.MessageDigest;
 
 /** Computes the hash of each signed chunk and verifies its signature at its end. */
 final class ChunkSignatureDigest implements Digest {
-    private final MessageDigest sha256 = Digest.messageDigest("SHA-256");
+    private final MessageDigest sha256 = Hashes.digest("SHA-256");
     private final ChunkSignatureVerifier verifier;
 
     ChunkSignatureDigest(ChunkSignatureVerifier verifier) {

@@ -4,9 +4,9 @@ import dev.anvil.checksum.Crc64Nvme;
 import dev.anvil.checksum.Md5;
 import dev.anvil.checksum.XxHash;
 import dev.anvil.model.Checksum;
+import dev.anvil.model.crypto.Hashes;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
@@ -65,16 +65,8 @@ interface Digest {
         };
     }
 
-    static MessageDigest messageDigest(String name) {
-        try {
-            return MessageDigest.getInstance(name);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("the JVM does not support " + name, e);
-        }
-    }
-
     private static Digest of(String name) {
-        MessageDigest digest = messageDigest(name);
+        MessageDigest digest = Hashes.digest(name);
         return new Digest() {
             @Override
             public void update(byte[] bytes, int offset, int length) {

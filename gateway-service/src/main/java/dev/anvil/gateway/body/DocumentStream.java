@@ -1,8 +1,8 @@
 package dev.anvil.gateway.body;
 
+import dev.anvil.model.io.BulkFilterInputStream;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A document in a request body, with a maximum length. If reading fails, the failure is thrown again at the end,
  * because a parser may have mistaken it for an error in the document.
  */
-final class DocumentStream extends FilterInputStream {
+final class DocumentStream extends BulkFilterInputStream {
     private final int limit;
     private long count;
     private @Nullable IOException ioFailure;
@@ -29,15 +29,9 @@ final class DocumentStream extends FilterInputStream {
     }
 
     @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
-
-    @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
         try {
-            int read = super.read(bytes, offset, length);
+            int read = in.read(bytes, offset, length);
             count += Math.max(read, 0);
             if (count > limit) {
                 throw tooLong(limit);

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.body;
 
-import java.io.FilterInputStream;
+import dev.anvil.model.io.BulkFilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Forwards raw bytes and records whether the stream ended or failed, so that a failure can be attributed to the client.
  */
-public final class FailureTrackingInputStream extends FilterInputStream {
+public final class FailureTrackingInputStream extends BulkFilterInputStream {
     private boolean atEnd;
     private @Nullable IOException failure;
 
@@ -18,15 +18,9 @@ public final class FailureTrackingInputStream extends FilterInputStream {
     }
 
     @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
-
-    @Override
     public int read(byte[] buffer, int offset, int length) throws IOException {
         try {
-            int count = super.read(buffer, offset, length);
+            int count = in.read(buffer, offset, length);
             atEnd |= count < 0;
             return count;
         } catch (IOException e) {

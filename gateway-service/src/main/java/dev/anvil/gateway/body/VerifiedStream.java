@@ -1,6 +1,7 @@
 package dev.anvil.gateway.body;
 
 import dev.anvil.model.Checksum;
+import dev.anvil.model.crypto.Hashes;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.signature.PayloadVerification;
@@ -33,12 +34,6 @@ final class VerifiedStream extends BodyStream {
                         raw, declared.verification() instanceof PayloadVerification.SignedChunks, pipeline::endChunk)
                 : null;
         this.source = chunked == null ? raw : chunked;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override
@@ -113,8 +108,7 @@ final class VerifiedStream extends BodyStream {
             if (signature == null) {
                 throw new S3ErrorException(S3ErrorCode.MALFORMED_TRAILER);
             }
-            signed.verifier()
-                    .verifyTrailer(Digest.messageDigest("SHA-256").digest(stream.trailersAsSigned()), signature);
+            signed.verifier().verifyTrailer(Hashes.digest("SHA-256").digest(stream.trailersAsSigned()), signature);
         }
     }
 

@@ -39,9 +39,6 @@ final class CachedBuckets implements BucketLookup, CatalogueChangeListener, Mete
     }
 
     @Override
-    public void credentialChanged(String clientId) {}
-
-    @Override
     public void everythingChanged() {
         cache.markAllStale();
     }

@@ -5,7 +5,6 @@ import dev.anvil.gateway.auth.CredentialDirectory;
 import dev.anvil.gateway.catalogue.CatalogueChangeListener;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.CredentialSource;
-import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -33,9 +32,6 @@ final class CachedCredentials implements CredentialDirectory, CatalogueChangeLis
         // Applies expiry times, because the catalogue does not announce them.
         return cache.find(accessKeyId).flatMap(credential -> credential.asOf(clock.instant()));
     }
-
-    @Override
-    public void bucketChanged(BucketName bucket) {}
 
     @Override
     public void credentialChanged(String clientId) {

@@ -5,7 +5,6 @@ import dev.anvil.gateway.auth.RoleDirectory;
 import dev.anvil.gateway.catalogue.CatalogueChangeListener;
 import dev.anvil.gateway.catalogue.Role;
 import dev.anvil.gateway.catalogue.RoleSource;
-import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -28,12 +27,6 @@ final class CachedRoles implements RoleDirectory, CatalogueChangeListener, Meter
     public Optional<Role> find(String roleId) {
         return cache.find(roleId);
     }
-
-    @Override
-    public void bucketChanged(BucketName bucket) {}
-
-    @Override
-    public void credentialChanged(String clientId) {}
 
     @Override
     public void roleChanged(String roleId) {

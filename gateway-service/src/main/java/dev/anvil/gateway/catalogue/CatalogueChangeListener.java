@@ -5,9 +5,9 @@ import dev.anvil.model.TenantId;
 
 /** Is notified when cached data of the catalogue is outdated. */
 public interface CatalogueChangeListener {
-    void bucketChanged(BucketName bucket);
+    default void bucketChanged(BucketName bucket) {}
 
-    void credentialChanged(String clientId);
+    default void credentialChanged(String clientId) {}
 
     default void roleChanged(String roleId) {}
 

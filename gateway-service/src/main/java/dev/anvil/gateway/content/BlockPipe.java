@@ -1,5 +1,6 @@
 package dev.anvil.gateway.content;
 
+import dev.anvil.model.io.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -90,16 +91,10 @@ final class BlockPipe {
         }
     }
 
-    private final class Source extends InputStream {
+    private final class Source extends BulkInputStream {
         private byte[] block = new byte[0];
         private int position;
         private boolean ended;
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
 
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {

@@ -12,6 +12,7 @@ import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.io.LimitedInputStream;
 import dev.anvil.placement.DriveState;
 import dev.anvil.placement.PlacementView;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -43,7 +44,13 @@ public final class ContentWriter {
 
     /** Writes the whole body and verifies its digests. The body is encrypted if {@code dataKey} is not null. */
     public StoredBody write(BodyStream body, @Nullable NewObjectDataKey dataKey) throws IOException {
-        PushbackInputStream bytes = new PushbackInputStream(new MaxLengthInputStream(body, MAX_BYTES), 1);
+        PushbackInputStream bytes = new PushbackInputStream(
+                new LimitedInputStream(
+                        body,
+                        MAX_BYTES,
+                        () -> RefusalReason.ENTITY_TOO_LARGE.failure(
+                                "the request body is longer than " + MAX_BYTES + " bytes")),
+                1);
         int first = bytes.read();
         if (first < 0) {
             return new StoredBody(body.digests(), null, dataKey);

@@ -3,6 +3,7 @@ package dev.anvil.gateway.encryption;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ETag;
+import dev.anvil.model.crypto.Hashes;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -39,8 +40,7 @@ public final class DataKey {
 
     /** Returns an entity tag that reveals nothing about the data without the key. */
     public ETag etagFor(ETag md5) {
-        byte[] tag =
-                KeyDerivation.derive(bytes, "anvil entity tag", HexFormat.of().parseHex(md5.value()));
+        byte[] tag = Hashes.hmacSha256(bytes, "anvil entity tag", HexFormat.of().parseHex(md5.value()));
         return new ETag(HexFormat.of().formatHex(Arrays.copyOf(tag, ETAG_BYTES)));
     }
 
@@ -49,7 +49,7 @@ public final class DataKey {
                 .putLong(blob.value().getMostSignificantBits())
                 .putLong(blob.value().getLeastSignificantBits())
                 .array();
-        return new ChunkCipher(KeyDerivation.derive(bytes, "anvil blob", name));
+        return new ChunkCipher(Hashes.hmacSha256(bytes, "anvil blob", name));
     }
 
     @Override

@@ -1,11 +1,12 @@
 package dev.anvil.gateway.encryption;
 
+import dev.anvil.model.io.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
 /** Encrypts the data of another stream. Reads one chunk ahead, because the last chunk is marked. */
-final class EncryptingStream extends InputStream {
+final class EncryptingStream extends BulkInputStream {
     private final ChunkCipher cipher;
     private final InputStream plain;
     private final byte[] encrypted = new byte[EncryptedRangeCalculator.ENCRYPTED_BYTES];
@@ -21,12 +22,6 @@ final class EncryptingStream extends InputStream {
     EncryptingStream(ChunkCipher cipher, InputStream plain) {
         this.cipher = cipher;
         this.plain = plain;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.encryption;
 
+import dev.anvil.model.crypto.Hashes;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.HexFormat;
@@ -20,7 +21,7 @@ final class InstallationKeys {
     InstallationKeys(List<byte[]> keys) {
         for (byte[] key : keys) {
             String id = HexFormat.of()
-                    .formatHex(KeyDerivation.derive(key, "anvil object key id", new byte[0]), 0, KEY_ID_BYTES);
+                    .formatHex(Hashes.hmacSha256(key, "anvil object key id", new byte[0]), 0, KEY_ID_BYTES);
             this.keys.putIfAbsent(id, key.clone());
         }
     }

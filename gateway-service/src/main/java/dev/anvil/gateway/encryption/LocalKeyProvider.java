@@ -2,11 +2,11 @@ package dev.anvil.gateway.encryption;
 
 import dev.anvil.catalogue.attribute.EncryptionContext;
 import dev.anvil.catalogue.attribute.KmsKeyReference;
+import dev.anvil.model.crypto.Hashes;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Set;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Named keys without a key management service. Each is derived from the installation's key, the tenant and the name, so
@@ -43,9 +43,9 @@ final class LocalKeyProvider implements KeyProvider {
         return KeyWrap.unwrap(derive(installationKey, key), wrapped.substring(colon + 1), additionalData(context));
     }
 
-    private static SecretKeySpec derive(byte[] installationKey, KmsKeyReference key) {
+    private static byte[] derive(byte[] installationKey, KmsKeyReference key) {
         byte[] name = (key.owner() + "/" + key.name()).getBytes(StandardCharsets.UTF_8);
-        return new SecretKeySpec(KeyDerivation.derive(installationKey, "anvil named key", name), "AES");
+        return Hashes.hmacSha256(installationKey, "anvil named key", name);
     }
 
     private static byte[] additionalData(EncryptionContext context) {

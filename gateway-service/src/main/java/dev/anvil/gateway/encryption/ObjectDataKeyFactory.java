@@ -3,6 +3,7 @@ package dev.anvil.gateway.encryption;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.EncryptionContext;
 import dev.anvil.catalogue.attribute.KmsKeyReference;
+import dev.anvil.model.crypto.Hashes;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,11 +89,11 @@ public final class ObjectDataKeyFactory {
         return new NewObjectDataKey(
                 new DataKey(customerKey),
                 new Encryption.CustomerKey(
-                        base64(salt), base64(KeyDerivation.derive(customerKey, "anvil key check", salt))));
+                        base64(salt), base64(Hashes.hmacSha256(customerKey, "anvil key check", salt))));
     }
 
     public boolean matches(Encryption.CustomerKey encryption, byte[] customerKey) {
-        byte[] check = KeyDerivation.derive(
+        byte[] check = Hashes.hmacSha256(
                 customerKey, "anvil key check", Base64.getDecoder().decode(encryption.salt()));
         return MessageDigest.isEqual(check, Base64.getDecoder().decode(encryption.check()));
     }
@@ -102,8 +102,8 @@ public final class ObjectDataKeyFactory {
         return new DataKey(customerKey);
     }
 
-    private static SecretKeySpec wrappingKey(byte[] installationKey) {
-        return new SecretKeySpec(KeyDerivation.derive(installationKey, "anvil object keys", NO_DATA), "AES");
+    private static byte[] wrappingKey(byte[] installationKey) {
+        return Hashes.hmacSha256(installationKey, "anvil object keys", NO_DATA);
     }
 
     private byte[] random(int length) {

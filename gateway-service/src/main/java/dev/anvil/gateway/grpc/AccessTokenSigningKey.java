@@ -1,19 +1,16 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.model.crypto.Hashes;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** Signs access tokens with HMAC-SHA256. {@link #toString} does not reveal the key. */
 final class AccessTokenSigningKey {
     static final int MIN_CHARACTERS = 16;
-    private static final String ALGORITHM = "HmacSHA256";
 
-    private final SecretKeySpec key;
+    private final byte[] key;
 
-    private AccessTokenSigningKey(SecretKeySpec key) {
+    private AccessTokenSigningKey(byte[] key) {
         this.key = key;
     }
 
@@ -29,17 +26,11 @@ final class AccessTokenSigningKey {
                     "set the same secret on all gateways, with at least " + MIN_CHARACTERS
                             + " characters, for example from: openssl rand -hex 32");
         }
-        return new AccessTokenSigningKey(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM));
+        return new AccessTokenSigningKey(secret.getBytes(StandardCharsets.UTF_8));
     }
 
     byte[] sign(String text) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            return mac.doFinal(text.getBytes(StandardCharsets.US_ASCII));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the JVM does not support " + ALGORITHM, e);
-        }
+        return Hashes.hmacSha256(key, text.getBytes(StandardCharsets.US_ASCII));
     }
 
     @Override

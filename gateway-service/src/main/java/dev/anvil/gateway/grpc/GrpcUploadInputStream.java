@@ -4,11 +4,11 @@ import com.google.protobuf.ByteString;
 import dev.anvil.api.v1.ObjectMetadata;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.gateway.admission.SlowTransferDetector;
+import dev.anvil.model.io.BulkInputStream;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The messages of an upload: first its metadata, then the chunks as an input stream. It requests another chunk when it
  * has little data left, so an upload buffers at most {@link #READ_AHEAD_BYTES} and one chunk.
  */
-final class GrpcUploadInputStream extends InputStream {
+final class GrpcUploadInputStream extends BulkInputStream {
     private static final int READ_AHEAD_BYTES = 1 << 20;
     /** The overhead of a message in memory. */
     private static final int OVERHEAD_BYTES = 256;
@@ -111,12 +111,6 @@ final class GrpcUploadInputStream extends InputStream {
 
     void fail(String message) {
         events.add(new Event.Failure(message));
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] buffer = new byte[1];
-        return read(buffer, 0, 1) < 0 ? -1 : buffer[0] & 0xff;
     }
 
     @Override

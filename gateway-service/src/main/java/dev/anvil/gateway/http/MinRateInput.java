@@ -1,15 +1,15 @@
 package dev.anvil.gateway.http;
 
 import dev.anvil.gateway.admission.SlowTransferDetector;
+import dev.anvil.model.io.BulkFilterInputStream;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
 
 /** The body of a request. Reading fails if the client sends too slowly. */
-final class MinRateInput extends FilterInputStream {
+final class MinRateInput extends BulkFilterInputStream {
     private final SlowTransferDetector transfer;
 
     MinRateInput(InputStream body, SlowTransferDetector transfer) {
@@ -18,17 +18,11 @@ final class MinRateInput extends FilterInputStream {
     }
 
     @Override
-    public int read() throws IOException {
-        byte[] buffer = new byte[1];
-        return read(buffer, 0, 1) < 0 ? -1 : buffer[0] & 0xff;
-    }
-
-    @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
         transfer.startWait();
         int count = 0;
         try {
-            count = super.read(bytes, offset, length);
+            count = in.read(bytes, offset, length);
         } catch (IOException e) {
             if (transfer.isEvicted()) {
                 throw new S3ErrorException(S3ErrorCode.SLOW_DOWN, S3ErrorCode.SLOW_DOWN.message(), e);

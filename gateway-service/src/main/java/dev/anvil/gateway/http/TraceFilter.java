@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts the trace of an HTTP request. Registered only if tracing is enabled. */
 final class TraceFilter extends HttpFilter {
-    private static final long serialVersionUID = 1L;
-
     private final transient RequestTracer traces;
 
     TraceFilter(RequestTracer traces) {

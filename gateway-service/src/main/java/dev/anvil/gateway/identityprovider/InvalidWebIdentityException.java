@@ -2,8 +2,6 @@ package dev.anvil.gateway.identityprovider;
 
 /** Thrown for a token that does not prove an identity. */
 public final class InvalidWebIdentityException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     /** The error codes of {@code AssumeRoleWithWebIdentity}. */
     public enum Code {
         INVALID_TOKEN("InvalidIdentityToken"),

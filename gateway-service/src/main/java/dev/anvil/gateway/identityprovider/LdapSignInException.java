@@ -2,8 +2,6 @@ package dev.anvil.gateway.identityprovider;
 
 /** Thrown if a person cannot sign in with LDAP. */
 public final class LdapSignInException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     /** The reason. */
     public enum Reason {
         /** The name or the password is wrong. */

@@ -7,7 +7,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** An error that is reported to a client of MinIO's administration API, with the codes that its clients know. */
 public final class MinioAdminException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
     private static final JsonMapper JSON = new JsonMapper();
 
     private final int status;

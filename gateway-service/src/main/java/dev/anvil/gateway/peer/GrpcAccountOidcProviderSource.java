@@ -6,7 +6,6 @@ import dev.anvil.gateway.identityprovider.AccountOidcProviderSource;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc.IdentityCatalogueBlockingStub;
 import dev.anvil.metadata.v1.LookUpIdentityProviderRequest;
-import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -24,15 +23,7 @@ final class GrpcAccountOidcProviderSource implements AccountOidcProviderSource {
     public Optional<AccountOidcProvider> find(String arn) {
         LookUpIdentityProviderRequest request =
                 LookUpIdentityProviderRequest.newBuilder().setArn(arn).build();
-        try {
-            dev.anvil.metadata.v1.IdentityProvider found =
-                    CatalogueCallExecutor.callWithRetries(() -> stub.lookUpIdentityProvider(request));
-            return Optional.of(new AccountOidcProvider(found.getArn(), found.getUrl(), found.getClientIdsList()));
-        } catch (ServiceFailure e) {
-            if (e.kind() == ServiceFailure.Kind.NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return CatalogueCallExecutor.find(() -> stub.lookUpIdentityProvider(request))
+                .map(found -> new AccountOidcProvider(found.getArn(), found.getUrl(), found.getClientIdsList()));
     }
 }

@@ -12,10 +12,8 @@ import dev.anvil.metadata.v1.PolicyReferencesRequest;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.TenantId;
-import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
 /** Executes actions of IAM in the metadata service. */
@@ -52,7 +50,7 @@ final class GrpcIdentityCatalogue implements IdentityCatalogue {
             case GROUP -> request.setGroupName(name);
             case ROLE -> request.setRoleName(name);
         }
-        return emptyIfNotFound(() -> stub.lookUpIdentity(request.build()))
+        return CatalogueCallExecutor.find(() -> stub.lookUpIdentity(request.build()))
                 .map(identity -> new Identity(
                         identity.getArn(),
                         PolicyProtoConverter.documents(identity.getPolicies()),
@@ -75,22 +73,11 @@ final class GrpcIdentityCatalogue implements IdentityCatalogue {
 
     @Override
     public Optional<String> policy(TenantId account, String arn, String version) {
-        return emptyIfNotFound(() -> stub.lookUpPolicy(LookUpPolicyRequest.newBuilder()
+        return CatalogueCallExecutor.find(() -> stub.lookUpPolicy(LookUpPolicyRequest.newBuilder()
                         .setTenantId(account.toString())
                         .setArn(arn)
                         .setVersion(version)
                         .build()))
                 .map(dev.anvil.metadata.v1.PolicyDocument::getDocument);
-    }
-
-    private static <T> Optional<T> emptyIfNotFound(Supplier<T> call) {
-        try {
-            return Optional.of(CatalogueCallExecutor.callWithRetries(call));
-        } catch (ServiceFailure e) {
-            if (e.kind() == ServiceFailure.Kind.NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw e;
-        }
     }
 }

@@ -6,7 +6,6 @@ import dev.anvil.gateway.catalogue.RoleSource;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc.IdentityCatalogueBlockingStub;
 import dev.anvil.metadata.v1.LookUpRoleRequest;
-import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,14 +31,7 @@ final class GrpcRoleSource implements RoleSource {
     }
 
     private Optional<Role> find(LookUpRoleRequest request) {
-        try {
-            return Optional.of(role(CatalogueCallExecutor.callWithRetries(() -> stub.lookUpRole(request))));
-        } catch (ServiceFailure e) {
-            if (e.kind() == ServiceFailure.Kind.NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return CatalogueCallExecutor.find(() -> stub.lookUpRole(request)).map(GrpcRoleSource::role);
     }
 
     private static Role role(dev.anvil.metadata.v1.Role message) {

@@ -4,8 +4,6 @@ import dev.anvil.s3.error.S3ErrorException;
 
 /** An error that is reported to the client of a query API. */
 public final class AwsQueryException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final int status;
     private final String code;
 

@@ -1,40 +1,30 @@
 package dev.anvil.gateway.region;
 
+import dev.anvil.model.crypto.Hashes;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Signs the information that gateways exchange about forwarded requests. The purpose is part of the signature, which
  * distinguishes it from access tokens with the same secret.
  */
 final class ForwardSigningKey {
-    private static final String ALGORITHM = "HmacSHA256";
-    private static final byte[] PURPOSE = "anvil-forwarded-request-v1\0".getBytes(StandardCharsets.US_ASCII);
+    private static final String PURPOSE = "anvil-forwarded-request-v1";
 
-    private final SecretKeySpec key;
+    private final byte[] key;
 
-    private ForwardSigningKey(SecretKeySpec key) {
+    private ForwardSigningKey(byte[] key) {
         this.key = key;
     }
 
     static ForwardSigningKey of(String secret) {
-        return new ForwardSigningKey(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM));
+        return new ForwardSigningKey(secret.getBytes(StandardCharsets.UTF_8));
     }
 
     String sign(String text) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            mac.update(PURPOSE);
-            byte[] signature = mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the JVM does not support " + ALGORITHM, e);
-        }
+        byte[] signature = Hashes.hmacSha256(key, PURPOSE, text.getBytes(StandardCharsets.UTF_8));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
     }
 
     boolean isSignatureOf(String text, String signature) {

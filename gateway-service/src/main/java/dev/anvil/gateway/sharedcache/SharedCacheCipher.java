@@ -1,5 +1,6 @@
 package dev.anvil.gateway.sharedcache;
 
+import dev.anvil.model.crypto.Hashes;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -8,7 +9,6 @@ import java.util.HexFormat;
 import java.util.Optional;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -20,17 +20,16 @@ final class SharedCacheCipher {
     private static final int SALT_BYTES = 16;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
-    private static final String MAC = "HmacSHA256";
 
     private final byte[] key;
     private final SecureRandom random = new SecureRandom();
 
     SharedCacheCipher(byte[] installationKey) {
-        this.key = mac(installationKey, "anvil shared cache".getBytes(StandardCharsets.UTF_8));
+        this.key = Hashes.hmacSha256(installationKey, "anvil shared cache".getBytes(StandardCharsets.UTF_8));
     }
 
     byte[] nameOf(SharedCache.Kind kind, String entryKey) {
-        byte[] name = mac(key, ("name\0" + kind + "\0" + entryKey).getBytes(StandardCharsets.UTF_8));
+        byte[] name = Hashes.hmacSha256(key, ("name\0" + kind + "\0" + entryKey).getBytes(StandardCharsets.UTF_8));
         return ("anvil:" + HexFormat.of().formatHex(name)).getBytes(StandardCharsets.US_ASCII);
     }
 
@@ -66,18 +65,10 @@ final class SharedCacheCipher {
     private Cipher cipher(int mode, byte[] salt, byte[] name) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(
-                mode, new SecretKeySpec(mac(key, salt), "AES"), new GCMParameterSpec(TAG_BITS, new byte[NONCE_BYTES]));
+                mode,
+                new SecretKeySpec(Hashes.hmacSha256(key, salt), "AES"),
+                new GCMParameterSpec(TAG_BITS, new byte[NONCE_BYTES]));
         cipher.updateAAD(name);
         return cipher;
-    }
-
-    private static byte[] mac(byte[] key, byte[] message) {
-        try {
-            Mac mac = Mac.getInstance(MAC);
-            mac.init(new SecretKeySpec(key, MAC));
-            return mac.doFinal(message);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the JVM does not support " + MAC, e);
-        }
     }
 }

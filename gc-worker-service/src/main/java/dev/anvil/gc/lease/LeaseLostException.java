@@ -2,8 +2,6 @@ package dev.anvil.gc.lease;
 
 /** Thrown if the lease of a task is lost. Another worker repeats the task. */
 public final class LeaseLostException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     LeaseLostException() {
         super("the lease has expired; another worker may be running the task");
     }

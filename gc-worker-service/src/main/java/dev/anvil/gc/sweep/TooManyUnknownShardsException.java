@@ -5,8 +5,6 @@ package dev.anvil.gc.sweep;
  * deleted.
  */
 public final class TooManyUnknownShardsException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     TooManyUnknownShardsException(String message) {
         super(message);
     }

@@ -2,8 +2,6 @@ package dev.anvil.client;
 
 /** Thrown if a command fails. The message says what happened and what to do, and is printed without a stack trace. */
 public class ClientFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public ClientFailure(String message) {
         super(message);
     }

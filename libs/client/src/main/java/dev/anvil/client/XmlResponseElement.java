@@ -1,98 +1,74 @@
 package dev.anvil.client;
 
-import java.io.ByteArrayInputStream;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import javax.xml.XMLConstants;
-import javax.xml.parsers.DocumentBuilder;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
-import org.w3c.dom.Element;
-import org.w3c.dom.Node;
-import org.xml.sax.SAXException;
-import org.xml.sax.helpers.DefaultHandler;
+import java.util.stream.Stream;
 
 /**
- * An element of a response of IAM or STS. An element that does not exist is empty, because both omit what has no value.
+ * An element of a response of S3, IAM or STS. An element that does not exist is empty, because they omit what has no
+ * value.
  */
-public final class XmlResponseElement {
-    private final List<Element> children = new ArrayList<>();
-    private final String text;
-
-    private XmlResponseElement(Element element) {
-        for (Node node = element.getFirstChild(); node != null; node = node.getNextSibling()) {
-            if (node instanceof Element child) {
-                children.add(child);
-            }
-        }
-        text = children.isEmpty() ? element.getTextContent() : "";
-    }
-
-    private XmlResponseElement() {
-        text = "";
-    }
+public record XmlResponseElement(String name, String text, List<XmlResponseElement> children) {
+    public static final XmlResponseElement ABSENT = new XmlResponseElement("", "", List.of());
 
     public static XmlResponseElement parse(byte[] xml) throws IOException {
-        try {
-            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
-            factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
-            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            DocumentBuilder builder = factory.newDocumentBuilder();
-            // The default handler prints errors.
-            builder.setErrorHandler(new DefaultHandler());
-            return new XmlResponseElement(
-                    builder.parse(new ByteArrayInputStream(xml)).getDocumentElement());
-        } catch (SAXException e) {
-            throw new IOException("the response is not XML", e);
-        } catch (ParserConfigurationException e) {
-            throw new IllegalStateException("the JDK cannot parse XML", e);
-        }
+        return of(XmlReader.parseResponse(xml));
     }
 
-    public XmlResponseElement child(String name) {
+    public static XmlResponseElement parse(String xml) throws IOException {
+        return parse(xml.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static XmlResponseElement of(XmlElement element) {
+        List<XmlResponseElement> children =
+                element.children().stream().map(XmlResponseElement::of).toList();
+        return new XmlResponseElement(element.name(), children.isEmpty() ? element.text() : "", children);
+    }
+
+    public XmlResponseElement child(String childName) {
         return children.stream()
-                .filter(child -> child.getTagName().equals(name))
+                .filter(child -> child.name.equals(childName))
                 .findFirst()
-                .map(XmlResponseElement::new)
-                .orElseGet(XmlResponseElement::new);
+                .orElse(ABSENT);
     }
 
     /** Returns the first element with this name at any depth. */
-    public XmlResponseElement find(String name) {
-        for (Element child : children) {
-            Node found = child.getTagName().equals(name)
-                    ? child
-                    : child.getElementsByTagName(name).item(0);
-            if (found instanceof Element element) {
-                return new XmlResponseElement(element);
-            }
-        }
-        return new XmlResponseElement();
+    public XmlResponseElement find(String elementName) {
+        return findAll(elementName).findFirst().orElse(ABSENT);
+    }
+
+    /** Returns the elements with this name at any depth. */
+    public Stream<XmlResponseElement> findAll(String elementName) {
+        return children.stream()
+                .flatMap(child -> child.name.equals(elementName) ? Stream.of(child) : child.findAll(elementName));
     }
 
     /** Returns the items of a list. */
-    public List<XmlResponseElement> members(String name) {
-        return child(name).children.stream().map(XmlResponseElement::new).toList();
+    public List<XmlResponseElement> members(String childName) {
+        return child(childName).children;
     }
 
-    public String text() {
-        return text;
+    public String text(String childName) {
+        return child(childName).text;
     }
 
-    public String text(String name) {
-        return child(name).text();
+    /** Returns a policy or a key, which is percent-encoded. */
+    public String decoded(String childName) {
+        return URLDecoder.decode(text(childName), StandardCharsets.UTF_8);
     }
 
-    /** Returns a policy, which is percent-encoded. */
-    public String document(String name) {
-        return URLDecoder.decode(text(name), StandardCharsets.UTF_8);
+    public Instant time(String childName) {
+        return Instant.parse(text(childName));
     }
 
-    public Instant time(String name) {
-        return Instant.parse(text(name));
+    /** Responses may contain secrets. */
+    @Override
+    public String toString() {
+        return "<" + name + ">";
     }
 }

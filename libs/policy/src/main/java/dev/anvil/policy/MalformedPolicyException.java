@@ -2,8 +2,6 @@ package dev.anvil.policy;
 
 /** Thrown for an invalid policy, with an explanation. */
 public final class MalformedPolicyException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     MalformedPolicyException(String message) {
         super(message);
     }

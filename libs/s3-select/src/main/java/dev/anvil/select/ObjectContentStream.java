@@ -1,14 +1,15 @@
 package dev.anvil.select;
 
+import dev.anvil.model.io.BulkFilterInputStream;
+import dev.anvil.model.io.BulkInputStream;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Decompresses the content of an object, and reports its progress. */
-final class ObjectContentStream extends InputStream {
+final class ObjectContentStream extends BulkInputStream {
     private final Source source;
     private final Compression compression;
     private final EventStream events;
@@ -23,7 +24,7 @@ final class ObjectContentStream extends InputStream {
     }
 
     /** Distinguishes failures of the storage from invalid compressed data. */
-    private static final class Source extends FilterInputStream {
+    private static final class Source extends BulkFilterInputStream {
         private final QueryDeadline deadline;
         private long bytes;
         private boolean failed;
@@ -31,12 +32,6 @@ final class ObjectContentStream extends InputStream {
         Source(InputStream content, QueryDeadline deadline) {
             super(content);
             this.deadline = deadline;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
 
         @Override
@@ -52,12 +47,6 @@ final class ObjectContentStream extends InputStream {
                 throw e;
             }
         }
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

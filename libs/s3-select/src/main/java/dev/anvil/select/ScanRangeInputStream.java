@@ -1,13 +1,13 @@
 package dev.anvil.select;
 
+import dev.anvil.model.io.BulkFilterInputStream;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
 /** Returns the records that begin at or before a position. The last one may end after it. */
-final class ScanRangeInputStream extends FilterInputStream {
+final class ScanRangeInputStream extends BulkFilterInputStream {
     /** The longest record in UTF-8. Without this limit, a range could begin with a search through the whole object. */
     private static final int MAX_SKIPPED_BYTES = 3 * RowReader.MAX_RECORD_LENGTH;
 
@@ -28,12 +28,6 @@ final class ScanRangeInputStream extends FilterInputStream {
         this.position = position;
         this.last = last;
         this.skipFirst = skipFirst;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.anvil.signature;
 
 import dev.anvil.model.RegionName;
+import dev.anvil.model.crypto.Hashes;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.Parameters;
@@ -86,7 +87,7 @@ public final class Authenticator<O> {
         CredentialScopeCheck.checkDateAndTerminal(signature);
         checkTime(request, signature);
         AccessKey<O> accessKey = findKey(signature.accessKeyId(), request);
-        VerifiedKey key = verifySignature(request, signature, Hmac.sha256Hex(body), accessKey);
+        VerifiedKey key = verifySignature(request, signature, Hashes.sha256Hex(body), accessKey);
         requireSignedHeaders(signature, request);
         return new AccessKey<>(List.of(key.secret()), accessKey.owner());
     }

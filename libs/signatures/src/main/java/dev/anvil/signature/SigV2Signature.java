@@ -1,15 +1,12 @@
 package dev.anvil.signature;
 
+import dev.anvil.model.crypto.Hashes;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** Signature version 2: HMAC-SHA1 with the secret, in Base64. */
 final class SigV2Signature {
-    private static final String ALGORITHM = "HmacSHA1";
 
     private SigV2Signature() {}
 
@@ -20,12 +17,8 @@ final class SigV2Signature {
     }
 
     private static String sign(String text, String secret) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM));
-            return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the JVM does not support " + ALGORITHM, e);
-        }
+        return Base64.getEncoder()
+                .encodeToString(Hashes.hmac(
+                        "HmacSHA1", secret.getBytes(StandardCharsets.UTF_8), text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -1,11 +1,14 @@
 package dev.anvil.signature;
 
+import dev.anvil.model.crypto.Hashes;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.HexFormat;
 
 /** Verifies the chain of chunk signatures in a body, which starts with the signature of the request. */
 final class SigV4ChunkSignatureVerifier implements ChunkSignatureVerifier {
+    private static final String SHA256_OF_EMPTY = Hashes.sha256Hex("");
+
     private final SigningKey key;
     private final UnverifiedSignature requestSignature;
     private String previous;
@@ -19,7 +22,7 @@ final class SigV4ChunkSignatureVerifier implements ChunkSignatureVerifier {
     @Override
     public void verifyChunk(byte[] sha256, String signature) {
         verify(
-                prefix("AWS4-HMAC-SHA256-PAYLOAD") + Hmac.SHA256_OF_EMPTY + "\n"
+                prefix("AWS4-HMAC-SHA256-PAYLOAD") + SHA256_OF_EMPTY + "\n"
                         + HexFormat.of().formatHex(sha256),
                 signature);
     }

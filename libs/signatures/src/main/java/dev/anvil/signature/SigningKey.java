@@ -2,6 +2,7 @@ package dev.anvil.signature;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.anvil.model.crypto.Hashes;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -31,10 +32,10 @@ final class SigningKey {
     }
 
     private static SigningKey derive(String secret, CredentialScope scope) {
-        byte[] day = Hmac.sign(("AWS4" + secret).getBytes(StandardCharsets.UTF_8), scope.day());
-        byte[] region = Hmac.sign(day, scope.region());
-        byte[] service = Hmac.sign(region, scope.service());
-        return new SigningKey(Hmac.sign(service, scope.terminal()));
+        byte[] day = Hashes.hmacSha256(("AWS4" + secret).getBytes(StandardCharsets.UTF_8), scope.day());
+        byte[] region = Hashes.hmacSha256(day, scope.region());
+        byte[] service = Hashes.hmacSha256(region, scope.service());
+        return new SigningKey(Hashes.hmacSha256(service, scope.terminal()));
     }
 
     /** Compares in constant time, so that the signature cannot be guessed by measuring time. */
@@ -44,6 +45,6 @@ final class SigningKey {
     }
 
     String sign(String stringToSign) {
-        return HexFormat.of().formatHex(Hmac.sign(key, stringToSign));
+        return HexFormat.of().formatHex(Hashes.hmacSha256(key, stringToSign));
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.signature;
 
+import dev.anvil.model.crypto.Hashes;
 import java.util.List;
 
 /** The parsed signature of a request, before it is verified. */
@@ -21,6 +22,6 @@ record UnverifiedSignature(
                 SigV4PresignedUrlParser.ALGORITHM_NAME,
                 date.toString(),
                 scope.toString(),
-                Hmac.sha256Hex(canonicalRequest));
+                Hashes.sha256Hex(canonicalRequest));
     }
 }

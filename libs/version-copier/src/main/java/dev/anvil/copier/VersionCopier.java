@@ -142,7 +142,7 @@ public final class VersionCopier {
                 .findFirst()
                 .ifPresent(stored ->
                         headers.putHeader(stored.checksum().algorithm().headerName(), stored.text()));
-        try (ReopenableRequestBody body = open(unreplicated, ByteRange.whole(version.size()))) {
+        try (ReopenableRequestBody body = open(unreplicated, version, ByteRange.whole(version.size()))) {
             var _ = store.putObject(
                     request -> request.bucket(target.bucket())
                             .key(version.key().value())
@@ -165,7 +165,7 @@ public final class VersionCopier {
             List<CompletedPart> completed = new ArrayList<>();
             long offset = 0;
             for (ObjectPart part : parts(unreplicated, version)) {
-                try (ReopenableRequestBody body = open(unreplicated, new ByteRange(offset, part.size()))) {
+                try (ReopenableRequestBody body = open(unreplicated, version, new ByteRange(offset, part.size()))) {
                     String etag = store.uploadPart(
                                     request -> request.bucket(target.bucket())
                                             .key(key)
@@ -225,12 +225,14 @@ public final class VersionCopier {
     }
 
     /** Returns the bytes of the version, decrypted. */
-    private ReopenableRequestBody open(UnreplicatedVersion unreplicated, ByteRange range) {
+    private ReopenableRequestBody open(UnreplicatedVersion unreplicated, ObjectVersion copied, ByteRange range) {
         return new ReopenableRequestBody(range.length(), () -> {
             ByteSelection bytes = ByteSelection.range(range.offset(), range.length());
             return switch (find(unreplicated, bytes).orElse(null)) {
-                case ObjectVersion version -> content.open(version, range);
-                case null, default -> throw new IOException("the version was deleted while it was copied");
+                // A version with the id null can be overwritten, and the copy must not mix both states.
+                case ObjectVersion version
+                when version.content().equals(copied.content()) -> content.open(version, range);
+                case null, default -> throw new IOException("the version was deleted or replaced while it was copied");
             };
         });
     }

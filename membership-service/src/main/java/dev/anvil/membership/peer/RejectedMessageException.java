@@ -4,8 +4,6 @@ import dev.anvil.membership.gossip.MessageDropReason;
 
 /** Thrown for a message that is dropped. It has no stack trace, because there may be many of them. */
 final class RejectedMessageException extends Exception {
-    private static final long serialVersionUID = 1;
-
     private final MessageDropReason reason;
 
     RejectedMessageException(MessageDropReason reason) {

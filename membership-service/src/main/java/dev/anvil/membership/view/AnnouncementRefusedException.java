@@ -2,8 +2,6 @@ package dev.anvil.membership.view;
 
 /** Thrown if an announcement is refused. The message is addressed to operators. */
 public final class AnnouncementRefusedException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     /** The kind of refusal, for callers that react to it. */
     public enum Reason {
         /** Two running nodes claim the same node id or the same drive, because a data directory was copied. */

@@ -4,8 +4,6 @@ import dev.anvil.model.IamErrorCode;
 
 /** Rejects an action and rolls its transaction back. The message is sent to the client. */
 final class IamFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final IamErrorCode code;
 
     IamFailure(IamErrorCode code, String message) {

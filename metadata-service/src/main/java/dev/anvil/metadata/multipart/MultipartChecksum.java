@@ -5,8 +5,8 @@ import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.checksum.XxHash;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ETag;
+import dev.anvil.model.crypto.Hashes;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ final class MultipartChecksum {
 
     /** Returns the MD5 of the parts' MD5s with the number of parts. */
     static ETag etag(List<Part> parts) {
-        MessageDigest md5 = digest("MD5");
+        MessageDigest md5 = Hashes.digest("MD5");
         for (Part part : parts) {
             md5.update(HexFormat.of().parseHex(part.etag().value(), 0, 32));
         }
@@ -47,23 +47,15 @@ final class MultipartChecksum {
             System.arraycopy(checksum, 0, concatenated, i * algorithm.length(), checksum.length);
         }
         byte[] value = switch (algorithm) {
-            case SHA1 -> digest("SHA-1").digest(concatenated);
-            case SHA256 -> digest("SHA-256").digest(concatenated);
-            case SHA512 -> digest("SHA-512").digest(concatenated);
-            case MD5 -> digest("MD5").digest(concatenated);
+            case SHA1 -> Hashes.digest("SHA-1").digest(concatenated);
+            case SHA256 -> Hashes.digest("SHA-256").digest(concatenated);
+            case SHA512 -> Hashes.digest("SHA-512").digest(concatenated);
+            case MD5 -> Hashes.digest("MD5").digest(concatenated);
             case XXHASH64 -> XxHash.of64().hash(concatenated);
             case XXHASH3 -> XxHash.of3().hash(concatenated);
             case XXHASH128 -> XxHash.of128().hash(concatenated);
             case CRC32, CRC32C, CRC64NVME -> CombinedCrc.over(algorithm, concatenated);
         };
         return new StoredChecksum(new Checksum(algorithm, value), true, parts.size());
-    }
-
-    private static MessageDigest digest(String name) {
-        try {
-            return MessageDigest.getInstance(name);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has " + name, e);
-        }
     }
 }

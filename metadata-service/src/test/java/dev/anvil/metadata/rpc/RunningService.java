@@ -21,7 +21,7 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** A complete metadata service on free ports, with a channel to it. */
-final class RunningService implements AutoCloseable {
+public final class RunningService implements AutoCloseable {
     static final String REGION = "test-1";
     static final String KEY = "0123456789abcdef".repeat(4);
     private static final String CLUSTER_SECRET = "the secret of a test cluster";
@@ -39,7 +39,7 @@ final class RunningService implements AutoCloseable {
     }
 
     /** Returns one service with new databases for the whole test JVM, for tests that do not affect each other. */
-    static RunningService shared() {
+    public static RunningService shared() {
         return Shared.SERVICE;
     }
 
@@ -76,7 +76,7 @@ final class RunningService implements AutoCloseable {
                 new SpringApplicationBuilder(MetadataApplication.class).run(arguments.toArray(String[]::new)));
     }
 
-    ManagedChannel channel() {
+    public ManagedChannel channel() {
         return channel;
     }
 
@@ -91,7 +91,7 @@ final class RunningService implements AutoCloseable {
     }
 
     /** Returns a unique name. */
-    static String fresh(String prefix) {
+    public static String fresh(String prefix) {
         return prefix + "-" + NAMES.incrementAndGet();
     }
 

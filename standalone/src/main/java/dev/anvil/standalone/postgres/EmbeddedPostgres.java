@@ -12,9 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Map;
-import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * A PostgreSQL server with the two databases of the catalogue. It is started by {@code pg_ctl} in a session of its own,
@@ -138,7 +137,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     private static void createDatabases(PostgresFolder folder, PostgresTools tools, String password)
             throws IOException, InterruptedException {
         Path temporary = folder.unfinished();
-        deleteRecursively(temporary);
+        FileSystemUtils.deleteRecursively(temporary);
         Path passwordFile = Files.createTempFile(
                 folder.root(),
                 "password",
@@ -231,16 +230,6 @@ public final class EmbeddedPostgres implements AutoCloseable {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getByName(LOCALHOST), port));
             return socket.getLocalPort();
-        }
-    }
-
-    private static void deleteRecursively(Path root) throws IOException {
-        if (Files.exists(root)) {
-            try (Stream<Path> files = Files.walk(root)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
         }
     }
 

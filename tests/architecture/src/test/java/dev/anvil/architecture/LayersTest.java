@@ -78,6 +78,7 @@ class LayersTest {
                 .should()
                 .onlyDependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
                                 "java..",
+                                "javax.crypto..",
                                 "jdk.incubator.vector..",
                                 "org.jspecify..",
                                 "org.slf4j..",

@@ -1,10 +1,10 @@
 package dev.anvil.gateway.s3.encryption;
 
+import dev.anvil.model.crypto.Hashes;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.RequestHeaders;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,8 @@ final class CustomerKey {
                     "Requests specifying Server Side Encryption with Customer provided keys must provide an appropriate "
                             + "secret key.");
         }
-        if (md5 == null || !MessageDigest.isEqual(base64(md5), md5(bytes))) {
+        if (md5 == null
+                || !MessageDigest.isEqual(base64(md5), Hashes.digest("MD5").digest(bytes))) {
             throw invalid(
                     prefix + "key-md5", "The calculated MD5 hash of the key did not match the hash that was provided.");
         }
@@ -75,14 +76,6 @@ final class CustomerKey {
             return text == null ? new byte[0] : Base64.getDecoder().decode(text.strip());
         } catch (IllegalArgumentException _) {
             return new byte[0];
-        }
-    }
-
-    private static byte[] md5(byte[] key) {
-        try {
-            return MessageDigest.getInstance("MD5").digest(key);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no MD5", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.s3.form;
 
+import dev.anvil.model.io.BulkInputStream;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.io.IOException;
@@ -9,7 +10,7 @@ import java.io.InputStream;
  * Reads up to a delimiter. The data behind it can be read after calling {@link #next}. Input that ends without a
  * delimiter is an error, which is thrown after its last byte was read.
  */
-final class DelimitedStream extends InputStream {
+final class DelimitedStream extends BulkInputStream {
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private final InputStream in;
@@ -26,12 +27,6 @@ final class DelimitedStream extends InputStream {
     DelimitedStream(InputStream in, byte[] delimiter) {
         this.in = in;
         this.delimiter = delimiter.clone();
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] oneByte = new byte[1];
-        return read(oneByte, 0, 1) < 0 ? -1 : oneByte[0] & 0xff;
     }
 
     @Override

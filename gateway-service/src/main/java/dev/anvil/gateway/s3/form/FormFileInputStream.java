@@ -1,13 +1,13 @@
 package dev.anvil.gateway.s3.form;
 
+import dev.anvil.model.io.BulkFilterInputStream;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
 /** The file of a form, limited to the length that its policy allows. */
-final class FormFileInputStream extends FilterInputStream {
+final class FormFileInputStream extends BulkFilterInputStream {
     private final PostPolicyCondition.Length bounds;
     private long count;
 
@@ -17,14 +17,8 @@ final class FormFileInputStream extends FilterInputStream {
     }
 
     @Override
-    public int read() throws IOException {
-        byte[] oneByte = new byte[1];
-        return read(oneByte, 0, 1) < 0 ? -1 : oneByte[0] & 0xff;
-    }
-
-    @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
-        int read = super.read(bytes, offset, length);
+        int read = in.read(bytes, offset, length);
         if (read < 0 && count < bounds.min()) {
             throw new S3ErrorException(S3ErrorCode.ENTITY_TOO_SMALL)
                     .with("ProposedSize", Long.toString(count))

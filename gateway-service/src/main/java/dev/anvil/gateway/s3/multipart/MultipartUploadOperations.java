@@ -30,12 +30,10 @@ import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.NumberParameter;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
-import dev.anvil.gateway.s3.header.OriginalVersionParser;
 import dev.anvil.gateway.s3.listing.ListingKeyEncoder;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
-import dev.anvil.gateway.s3.object.StoredReplicaUpdater;
+import dev.anvil.gateway.s3.object.VersionOrigin;
 import dev.anvil.model.Checksum;
-import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import java.util.Optional;
@@ -50,19 +48,19 @@ final class MultipartUploadOperations implements S3OperationProvider {
     private final StaleBucketRetry bucketRetry;
     private final ObjectEncryptionKeyResolver keys;
     private final RequestedAclResolver acls;
-    private final StoredReplicaUpdater storedReplicas;
+    private final VersionOrigin.Parser origins;
 
     MultipartUploadOperations(
             UploadCatalogue uploads,
             StaleBucketRetry bucketRetry,
             ObjectEncryptionKeyResolver keys,
             RequestedAclResolver acls,
-            StoredReplicaUpdater storedReplicas) {
+            VersionOrigin.Parser origins) {
         this.uploads = uploads;
         this.bucketRetry = bucketRetry;
         this.keys = keys;
         this.acls = acls;
-        this.storedReplicas = storedReplicas;
+        this.origins = origins;
     }
 
     @Override
@@ -79,16 +77,14 @@ final class MultipartUploadOperations implements S3OperationProvider {
         S3RequestContext context = request.context();
         Optional<Encryption> encryption =
                 keys.forNewObject(context.headers(), request.bucket()).map(NewObjectDataKey::encryption);
-        ObjectAttributes attributes = ObjectMetadataHeaders.of(context.headers())
+        VersionOrigin origin = origins.parse(request);
+        ObjectAttributes attributes = origin.addTo(ObjectMetadataHeaders.of(context.headers())
                 .with(ObjectLockHeaders.of(context.headers(), request.bucket(), context.received())
                         .with(encryption.orElse(null)))
-                .with(OriginalVersionParser.parseSettingTimes(context))
-                .withAcl(acls.ofNewObject(context, request.bucket()));
-        OriginalVersion stated = OriginalVersionParser.parse(context);
-        boolean settingsOnly = ReplicaHeaders.areOfSettings(context.headers());
+                .withAcl(acls.ofNewObject(context, request.bucket())));
         UploadChecksumType checksum = UploadChecksumType.of(context.headers());
         UnreadHeaderCheck.require(context.headers());
-        OriginalVersion original = storedReplicas.requireNew(request, stated, attributes, settingsOnly);
+        OriginalVersion original = origin.requireNew(attributes);
         Upload upload = bucketRetry.call(
                 request.bucket(),
                 bucket -> uploads.create(new NewUpload(

@@ -25,13 +25,11 @@ import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ExpirationHeader;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
-import dev.anvil.gateway.s3.header.OriginalVersionParser;
 import dev.anvil.gateway.s3.header.UploadHeaderValidator;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
 import dev.anvil.model.Checksum.Algorithm;
 import dev.anvil.model.VersionId;
-import dev.anvil.s3.http.ReplicaHeaders;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -49,7 +47,7 @@ final class PutObjectOperation implements S3OperationProvider {
     private final InstantSource clock;
     private final RequestedAclResolver acls;
     private final EarlyPreconditions earlyPreconditions;
-    private final StoredReplicaUpdater storedReplicas;
+    private final VersionOrigin.Parser origins;
 
     PutObjectOperation(
             ContentWriter contents,
@@ -58,7 +56,7 @@ final class PutObjectOperation implements S3OperationProvider {
             StaleBucketRetry bucketRetry,
             InstantSource clock,
             RequestedAclResolver acls,
-            StoredReplicaUpdater storedReplicas) {
+            VersionOrigin.Parser origins) {
         this.contents = contents;
         this.keys = keys;
         this.objects = objects;
@@ -66,7 +64,7 @@ final class PutObjectOperation implements S3OperationProvider {
         this.clock = clock;
         this.acls = acls;
         this.earlyPreconditions = new EarlyPreconditions(objects, bucketRetry);
-        this.storedReplicas = storedReplicas;
+        this.origins = origins;
     }
 
     @Override
@@ -79,17 +77,15 @@ final class PutObjectOperation implements S3OperationProvider {
         UploadHeaderValidator.requireLength(context.headers(), context.body());
         Optional<NewObjectDataKey> dataKey = keys.forNewObject(context.headers(), request.bucket());
         Optional<Encryption> encryption = dataKey.map(NewObjectDataKey::encryption);
-        ObjectAttributes attributes = ObjectMetadataHeaders.of(context.headers())
+        VersionOrigin origin = origins.parse(request);
+        ObjectAttributes attributes = origin.addTo(ObjectMetadataHeaders.of(context.headers())
                 .with(ObjectLockHeaders.of(context.headers(), request.bucket(), clock.instant())
                         .with(encryption.orElse(null)))
-                .with(OriginalVersionParser.parseSettingTimes(context))
-                .withAcl(acls.ofNewObject(context, request.bucket()));
+                .withAcl(acls.ofNewObject(context, request.bucket())));
         Preconditions conditions = WritePreconditionsParser.ofPut(context.headers());
         Set<Algorithm> checksums = UploadHeaderValidator.checksums(context.body());
-        OriginalVersion stated = OriginalVersionParser.parse(context);
-        boolean settingsOnly = ReplicaHeaders.areOfSettings(context.headers());
         UnreadHeaderCheck.require(context.headers());
-        OriginalVersion original = storedReplicas.requireNew(request, stated, attributes, settingsOnly);
+        OriginalVersion original = origin.requireNew(attributes);
         earlyPreconditions.require(request.bucket(), request.key(), conditions);
         StoredContent content = contents.write(context.body().open(checksums), dataKey.orElse(null))
                 .toStoredContent(checksums);

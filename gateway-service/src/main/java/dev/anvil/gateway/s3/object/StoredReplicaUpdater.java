@@ -13,6 +13,7 @@ import dev.anvil.gateway.content.ContentReader;
 import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.StaleBucketRetry;
+import dev.anvil.gateway.s3.header.OriginalVersionParser;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ObjectKey;
@@ -33,7 +34,7 @@ import org.springframework.stereotype.Component;
  * changed, or after a crash.
  */
 @Component
-public final class StoredReplicaUpdater {
+public final class StoredReplicaUpdater implements VersionOrigin.Parser {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
     private final ContentReader reader;
@@ -47,6 +48,24 @@ public final class StoredReplicaUpdater {
         this.access = access;
     }
 
+    @Override
+    public VersionOrigin parse(S3Request.OfObject request) {
+        AttributeChangeTimes times = OriginalVersionParser.parseSettingTimes(request.context());
+        OriginalVersion original = OriginalVersionParser.parse(request.context());
+        boolean settingsOnly = ReplicaHeaders.areOfSettings(request.context().headers());
+        return new VersionOrigin() {
+            @Override
+            public ObjectAttributes addTo(ObjectAttributes attributes) {
+                return attributes.with(times);
+            }
+
+            @Override
+            public @Nullable OriginalVersion requireNew(ObjectAttributes attributes) {
+                return StoredReplicaUpdater.this.requireNew(request, original, attributes, settingsOnly);
+            }
+        };
+    }
+
     /**
      * If the replica is stored already, merges the tags and the object lock that the request contains with the stored
      * ones, and refuses the request before the client sends the content, unless the stored content cannot be read.
@@ -55,7 +74,7 @@ public final class StoredReplicaUpdater {
      * @param settingsOnly whether the replica is not needed if the version no longer exists here
      * @return the original to commit the replica with
      */
-    public @Nullable OriginalVersion requireNew(
+    private @Nullable OriginalVersion requireNew(
             S3Request.OfObject request,
             @Nullable OriginalVersion original,
             ObjectAttributes attributes,

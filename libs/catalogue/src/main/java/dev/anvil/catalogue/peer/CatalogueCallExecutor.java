@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -100,5 +101,17 @@ public final class CatalogueCallExecutor {
             }
         }
         throw previous == null ? new IllegalStateException("no attempt was made") : previous;
+    }
+
+    /** Executes an idempotent call, with repetitions, and returns empty if the catalogue does not have the item. */
+    public static <T> Optional<T> find(Supplier<T> call) {
+        try {
+            return Optional.of(callWithRetries(call));
+        } catch (ServiceFailure e) {
+            if (e.kind() == ServiceFailure.Kind.NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 }

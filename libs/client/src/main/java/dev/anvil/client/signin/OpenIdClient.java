@@ -3,10 +3,10 @@ package dev.anvil.client.signin;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.model.crypto.Hashes;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
@@ -211,12 +211,8 @@ public final class OpenIdClient implements AutoCloseable {
     }
 
     public static String challenge(String verifier) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(verifier.getBytes(StandardCharsets.US_ASCII));
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        byte[] hash = Hashes.digest("SHA-256").digest(verifier.getBytes(StandardCharsets.US_ASCII));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
     }
 
     @Override

@@ -4,8 +4,6 @@ import dev.anvil.client.ClientFailure;
 
 /** A gateway has refused a sign-in. */
 public final class SignInRefusal extends ClientFailure {
-    private static final long serialVersionUID = 1L;
-
     private final String reason;
 
     SignInRefusal(String code, String reason) {

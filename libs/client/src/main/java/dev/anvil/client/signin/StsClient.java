@@ -4,7 +4,6 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.client.XmlResponseElement;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,7 +93,7 @@ public final class StsClient implements AutoCloseable {
 
     private XmlResponseElement parse(String body) {
         try {
-            return XmlResponseElement.parse(body.getBytes(StandardCharsets.UTF_8));
+            return XmlResponseElement.parse(body);
         } catch (IOException e) {
             throw new ClientFailure(gateway + " is no gateway of Anvil: its response is not XML", e);
         }

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Thrown if a request got no reply. */
 public final class ExchangeException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     ExchangeException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Thrown if a peer could not be reached, or if another peer responded. */
 public final class DialException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     DialException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Thrown if the peer supports none of the proposed protocols. */
 public final class NoCommonProtocolException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     NoCommonProtocolException(String message) {
         super(message);
     }

@@ -45,7 +45,9 @@ public final class XmlReader {
 
     private static final int MAX_ATTRIBUTES = 1_024;
 
-    private final XmlTokenLimitInputStream input;
+    /** Null for a response, to which the limits do not apply. */
+    private final @Nullable XmlTokenLimitInputStream input;
+
     private final XMLStreamReader reader;
     private final Deque<XmlElement> open = new ArrayDeque<>();
     private final Set<String> names = new HashSet<>();
@@ -54,8 +56,8 @@ public final class XmlReader {
     private int charsInMemory;
 
     private XmlReader(InputStream document) throws XMLStreamException {
-        input = new XmlTokenLimitInputStream(document);
-        reader = factory().createXMLStreamReader(decode(input));
+        input = document instanceof XmlTokenLimitInputStream limited ? limited : null;
+        reader = factory().createXMLStreamReader(decode(document));
     }
 
     /** Decodes UTF-8 instead of the parser, which prints invalid bytes as an error on the terminal. */
@@ -75,6 +77,15 @@ public final class XmlReader {
     /** Returns the root element of a document that Anvil has written itself. Its elements need not be read. */
     public static XmlElement parse(byte[] document) {
         return parse(new ByteArrayInputStream(document), null, Items.NONE);
+    }
+
+    /** Returns the root element of a response of a server. The caller has limited its length. */
+    public static XmlElement parseResponse(byte[] document) throws IOException {
+        try {
+            return new XmlReader(new ByteArrayInputStream(document)).read(null, Items.NONE);
+        } catch (XMLStreamException | S3ErrorException e) {
+            throw new IOException("the response is not XML", e);
+        }
     }
 
     /** Parses a document of a client, whose root element must have the expected name. */
@@ -121,7 +132,7 @@ public final class XmlReader {
 
     private static XmlElement parse(InputStream document, @Nullable String expectedRoot, Items items) {
         try {
-            return new XmlReader(document).read(expectedRoot, items);
+            return new XmlReader(new XmlTokenLimitInputStream(document)).read(expectedRoot, items);
         } catch (XMLStreamException _) {
             throw malformed();
         }
@@ -130,7 +141,9 @@ public final class XmlReader {
     private XmlElement read(@Nullable String expectedRoot, Items items) throws XMLStreamException {
         @Nullable XmlElement root = null;
         while (reader.hasNext()) {
-            input.nextToken();
+            if (input != null) {
+                input.nextToken();
+            }
             switch (reader.next()) {
                 case XMLStreamConstants.START_ELEMENT -> {
                     XmlElement element = start();
@@ -154,12 +167,12 @@ public final class XmlReader {
                 case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA, XMLStreamConstants.SPACE -> {
                     if (!open.isEmpty()) {
                         charsInMemory += reader.getTextLength();
-                        require(charsInMemory <= MAX_TEXT_CHARS);
+                        requireWithinLimit(charsInMemory, MAX_TEXT_CHARS);
                         open.element().addText(reader.getText());
                     }
                 }
                 case XMLStreamConstants.DTD, XMLStreamConstants.ENTITY_REFERENCE -> throw malformed();
-                case XMLStreamConstants.PROCESSING_INSTRUCTION -> require(++attributes <= MAX_ATTRIBUTES);
+                case XMLStreamConstants.PROCESSING_INSTRUCTION -> requireWithinLimit(++attributes, MAX_ATTRIBUTES);
                 default -> {
                     // Comments are ignored.
                 }
@@ -172,9 +185,9 @@ public final class XmlReader {
     }
 
     private XmlElement start() {
-        require(++elementsInMemory <= MAX_ELEMENTS);
+        requireWithinLimit(++elementsInMemory, MAX_ELEMENTS);
         attributes += reader.getAttributeCount() + reader.getNamespaceCount();
-        require(attributes <= MAX_ATTRIBUTES);
+        requireWithinLimit(attributes, MAX_ATTRIBUTES);
         names.add(reader.getLocalName());
         Map<String, String> values = new LinkedHashMap<>();
         Set<String> withoutNamespace = new HashSet<>();
@@ -185,8 +198,12 @@ public final class XmlReader {
             names.add(reader.getAttributeLocalName(i));
             values.put(reader.getAttributeLocalName(i), reader.getAttributeValue(i));
         }
-        require(names.size() <= MAX_NAMES);
+        requireWithinLimit(names.size(), MAX_NAMES);
         return new XmlElement(reader.getLocalName(), values, withoutNamespace);
+    }
+
+    private void requireWithinLimit(int amount, int limit) {
+        require(input == null || amount <= limit);
     }
 
     private static void require(boolean condition) {

@@ -4,8 +4,14 @@ package dev.anvil.s3.xml;
  * Escapes text for XML. Some characters that keys may contain cannot be represented in XML 1.0; like AWS, we write them
  * as character references, and clients that cannot parse these use {@code encoding-type=url}.
  */
-final class XmlText {
+public final class XmlText {
     private XmlText() {}
+
+    public static String escape(String text) {
+        StringBuilder out = new StringBuilder();
+        escape(text, out);
+        return out.toString();
+    }
 
     static void escape(String text, StringBuilder out) {
         for (int i = 0; i < text.length(); i++) {

@@ -5,8 +5,6 @@ package dev.anvil.runtime.failure;
  * for people.
  */
 public final class ServiceFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /** What a caller can do about the failure. */
     public enum Kind {
         NOT_FOUND,

@@ -13,8 +13,6 @@ public final class LogRateLimiter {
 
     private final InstantSource clock;
     private final Map<String, Instant> loggedAt = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Instant> eldest) {
             return size() > MAX_KEYS;

@@ -71,8 +71,6 @@ public final class RepeatedFailureLogFilter extends TurboFilter {
 
     private final InstantSource clock;
     private final Map<Failure, Repeats> known = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<Failure, Repeats> eldest) {
             return size() > MAX_FAILURES;

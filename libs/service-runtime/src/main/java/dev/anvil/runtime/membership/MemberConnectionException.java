@@ -2,8 +2,6 @@ package dev.anvil.runtime.membership;
 
 /** Thrown if the connection to a member is lost or the member refused the registration. */
 public final class MemberConnectionException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     private final boolean refusal;
 
     private MemberConnectionException(String message, boolean refusal) {

@@ -2,8 +2,6 @@ package dev.anvil.runtime.setting;
 
 /** Thrown for an invalid setting, which prevents the start. Contains the name, the value and the remedy. */
 public final class InvalidSettingException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final String variable;
     private final String value;
     private final String fix;

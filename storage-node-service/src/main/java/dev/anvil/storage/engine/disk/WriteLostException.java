@@ -7,8 +7,6 @@ import java.io.IOException;
  * it reads is intact.
  */
 public final class WriteLostException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     WriteLostException(IOException cause) {
         super("earlier writes were lost: " + cause.getMessage(), cause);
     }

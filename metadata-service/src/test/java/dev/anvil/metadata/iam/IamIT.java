@@ -1,7 +1,8 @@
-package dev.anvil.metadata.rpc;
+package dev.anvil.metadata.iam;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.metadata.rpc.RunningService;
 import dev.anvil.metadata.v1.AdminRole;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.AuditLogGrpc;

@@ -1,0 +1,202 @@
+package dev.anvil.cli.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Message;
+import dev.anvil.admin.v1.AdminServiceGrpc;
+import dev.anvil.api.v1.AuthServiceGrpc;
+import dev.anvil.api.v1.GetAccessTokenRequest;
+import dev.anvil.api.v1.GetAccessTokenResponse;
+import dev.anvil.cli.AnvilCli;
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.metadata.v1.App;
+import dev.anvil.metadata.v1.DeleteTenantRequest;
+import dev.anvil.metadata.v1.DeleteTenantResponse;
+import dev.anvil.metadata.v1.GetAppRequest;
+import dev.anvil.metadata.v1.ListTenantsRequest;
+import dev.anvil.metadata.v1.ListTenantsResponse;
+import dev.anvil.metadata.v1.Policy;
+import dev.anvil.metadata.v1.QuotaChange;
+import dev.anvil.metadata.v1.Tenant;
+import dev.anvil.metadata.v1.UpdateAppRequest;
+import dev.anvil.metadata.v1.UpdateTenantRequest;
+import io.grpc.Server;
+import io.grpc.Status;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs commands against a fake of the administration API, which records their requests. */
+class AdminCommandsIT {
+    private final List<Message> requests = new CopyOnWriteArrayList<>();
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+    private final Server server;
+    private final Path data;
+
+    AdminCommandsIT(@TempDir Path data) throws IOException {
+        this.data = data;
+        this.server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+                .addService(new Tokens())
+                .addService(new Administration())
+                .build()
+                .start();
+        new EnvFile(Map.of(
+                        InstanceVariableNames.ENDPOINT,
+                        "127.0.0.1:" + server.getPort(),
+                        InstanceVariableNames.ACCESS_KEY_ID,
+                        "id",
+                        InstanceVariableNames.SECRET_ACCESS_KEY,
+                        "secret"))
+                .write(new DataFolder(data).env());
+    }
+
+    @AfterEach
+    void stop() {
+        server.shutdownNow();
+    }
+
+    @Test
+    void aListContainsAllPages() {
+        assertThat(run("tenants list")).isZero();
+
+        assertThat(out.toString().lines().map(line -> line.replaceAll(" .*", "")))
+                .containsExactly("NAME", "acme", "zenith");
+    }
+
+    @Test
+    void anUpdateSendsOnlyTheGivenOptions() {
+        assertThat(run("tenants update acme --quota-bytes 2KiB --quota-objects none"))
+                .isZero();
+        assertThat(run("apps update web --tenant acme --disable")).isZero();
+
+        assertThat(requests)
+                .containsExactly(
+                        UpdateTenantRequest.newBuilder()
+                                .setName("acme")
+                                .setQuota(
+                                        QuotaChange.newBuilder().setBytes(2_048).setObjects(-1))
+                                .build(),
+                        UpdateAppRequest.newBuilder()
+                                .setTenant("acme")
+                                .setName("web")
+                                .setEnabled(false)
+                                .build());
+    }
+
+    @Test
+    void jsonReplacesTheText() {
+        assertThat(run("tenants delete empty --json")).isZero();
+
+        assertThat(out.toString()).isEqualToIgnoringWhitespace("{\"deleted\": \"empty\"}");
+    }
+
+    @Test
+    void aRefusalIsOneLineAndExitCodeOne() {
+        assertThat(run("tenants delete acme")).isEqualTo(1);
+
+        assertThat(err.toString().lines()).containsExactly("anvil: the tenant owns buckets");
+        assertThat(out.toString()).isEmpty();
+    }
+
+    @Test
+    void revokingAPolicyThatTheAppDoesNotHaveListsItsPolicies() {
+        assertThat(run("policies revoke --tenant acme --app web --action object:write --resource photos/*"))
+                .isEqualTo(1);
+
+        assertThat(err.toString()).contains("its policies: object:read|photos/*");
+    }
+
+    @Test
+    void everyCommandHasHelp() {
+        assertThat(run("tenants create --help")).isZero();
+
+        assertThat(out.toString()).startsWith("Usage: anvil admin tenants create");
+    }
+
+    private int run(String command) {
+        List<String> arguments = new ArrayList<>(List.of(("admin " + command).split(" ")));
+        arguments.add("--data=" + data);
+        return AnvilCli.commandLine()
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(arguments.toArray(String[]::new));
+    }
+
+    private static <T> void respond(StreamObserver<T> observer, T response) {
+        observer.onNext(response);
+        observer.onCompleted();
+    }
+
+    private static final class Tokens extends AuthServiceGrpc.AuthServiceImplBase {
+        @Override
+        public void getAccessToken(GetAccessTokenRequest request, StreamObserver<GetAccessTokenResponse> observer) {
+            respond(
+                    observer,
+                    GetAccessTokenResponse.newBuilder()
+                            .setAccessToken("token")
+                            .setExpiresIn(3_600)
+                            .build());
+        }
+    }
+
+    private final class Administration extends AdminServiceGrpc.AdminServiceImplBase {
+        @Override
+        public void listTenants(ListTenantsRequest request, StreamObserver<ListTenantsResponse> observer) {
+            boolean first = !request.getAfter().equals("acme");
+            respond(
+                    observer,
+                    ListTenantsResponse.newBuilder()
+                            .addTenants(Tenant.newBuilder().setName(first ? "acme" : "zenith"))
+                            .setMore(first)
+                            .build());
+        }
+
+        @Override
+        public void updateTenant(UpdateTenantRequest request, StreamObserver<Tenant> observer) {
+            requests.add(request);
+            respond(observer, Tenant.getDefaultInstance());
+        }
+
+        @Override
+        public void deleteTenant(DeleteTenantRequest request, StreamObserver<DeleteTenantResponse> observer) {
+            if (request.getName().equals("empty")) {
+                respond(observer, DeleteTenantResponse.getDefaultInstance());
+            } else {
+                observer.onError(Status.FAILED_PRECONDITION
+                        .withDescription("the tenant owns buckets")
+                        .asException());
+            }
+        }
+
+        @Override
+        public void updateApp(UpdateAppRequest request, StreamObserver<App> observer) {
+            requests.add(request);
+            respond(observer, App.getDefaultInstance());
+        }
+
+        @Override
+        public void getApp(GetAppRequest request, StreamObserver<App> observer) {
+            respond(
+                    observer,
+                    App.newBuilder()
+                            .setName(request.getName())
+                            .addPolicies(
+                                    Policy.newBuilder().setAction("object:read").setResource("photos/*"))
+                            .build());
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.cli.admin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,61 @@
+package dev.anvil.model.crypto;
+
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Authenticated encryption of short values. The result is a random nonce, followed by the ciphertext and its tag. */
+public final class AesGcm {
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BYTES = 16;
+
+    private AesGcm() {}
+
+    /**
+     * Encrypts the value.
+     *
+     * @param context is not encrypted or stored, but must be the same for the decryption
+     * @param random must be cryptographically strong, because a repeated nonce breaks the encryption
+     */
+    public static byte[] encrypt(byte[] key, byte[] context, byte[] value, RandomGenerator random) {
+        byte[] nonce = new byte[NONCE_BYTES];
+        random.nextBytes(nonce);
+        byte[] encrypted = Arrays.copyOf(nonce, NONCE_BYTES + value.length + TAG_BYTES);
+        try {
+            cipher(Cipher.ENCRYPT_MODE, key, context, nonce).doFinal(value, 0, value.length, encrypted, NONCE_BYTES);
+            return encrypted;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("cannot encrypt with AES-GCM", e);
+        }
+    }
+
+    /** Returns empty if the bytes were changed, or encrypted with another key or context. */
+    public static Optional<byte[]> decrypt(byte[] key, byte[] context, byte[] encrypted) {
+        if (encrypted.length < NONCE_BYTES + TAG_BYTES) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(cipher(Cipher.DECRYPT_MODE, key, context, encrypted)
+                    .doFinal(encrypted, NONCE_BYTES, encrypted.length - NONCE_BYTES));
+        } catch (AEADBadTagException _) {
+            return Optional.empty();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("cannot decrypt with AES-GCM", e);
+        }
+    }
+
+    private static Cipher cipher(int mode, byte[] key, byte[] context, byte[] nonce) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(
+                mode,
+                new SecretKeySpec(key, "AES"),
+                new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce, 0, NONCE_BYTES));
+        cipher.updateAAD(context);
+        return cipher;
+    }
+}

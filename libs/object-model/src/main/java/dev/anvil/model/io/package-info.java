@@ -1,0 +1,5 @@
+/** Base classes of input streams. */
+@NullMarked
+package dev.anvil.model.io;
+
+import org.jspecify.annotations.NullMarked;

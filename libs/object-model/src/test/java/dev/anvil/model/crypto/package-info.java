@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.model.crypto;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.model.io;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.copier;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.metadata.iam;
+
+import org.jspecify.annotations.NullMarked;
