@@ -12,12 +12,14 @@ import dev.anvil.erasure.ErasureCoderFactory;
 import dev.anvil.gateway.admission.MinRate;
 import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.auth.AccessKeyResolver;
+import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.CredentialDirectory;
 import dev.anvil.gateway.auth.SessionTokens;
 import dev.anvil.gateway.body.BlockPool;
 import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
+import dev.anvil.gateway.catalogue.CatalogueAvailability;
 import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.RegionDirectory;
@@ -158,6 +160,18 @@ public final class MemoryGateway implements AutoCloseable {
                 () -> new Webhooks(new StoredSettings(
                         () -> List.of(new StoredSetting("webhook/shop", Map.of("url", "https://example.com"))),
                         () -> 0)));
+        context.registerBean(Authorizer.class);
+        context.registerBean(CatalogueAvailability.class, () -> new CatalogueAvailability() {
+            @Override
+            public Optional<String> problem() {
+                return Optional.empty();
+            }
+
+            @Override
+            public boolean isFull() {
+                return false;
+            }
+        });
         context.scan("dev.anvil.gateway.s3");
         context.refresh();
     }
