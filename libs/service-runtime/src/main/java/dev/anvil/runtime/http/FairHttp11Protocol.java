@@ -27,7 +27,7 @@ public class FairHttp11Protocol extends Http11NioProtocol {
      * Its virtual thread does not wait between them, so a few clients that send requests ahead (pipelining) could
      * otherwise occupy all processors.
      */
-    static final int MAX_REQUESTS_IN_A_ROW = 32;
+    static final int MAX_REQUESTS_IN_A_ROW = 16;
 
     private static final long FULL_CHECK_MILLIS = 5;
 
