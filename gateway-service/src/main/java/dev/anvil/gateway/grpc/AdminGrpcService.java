@@ -40,7 +40,7 @@ import java.util.function.Function;
  * The administration API. It authorizes the calls, lets other services execute them, and then invalidates this
  * gateway's caches, so that a change is visible at once.
  */
-final class AdminGrpcService implements BindableService {
+final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncService {
     private final AdminBackendClients backends;
     private final CatalogueChangeListeners changes;
     private final PolicyExplainer policyExplainer;

@@ -97,7 +97,8 @@ final class EntryPoints {
                 .map(Class::getDeclaringClass)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .orElseThrow();
+                .orElseThrow(
+                        () -> new AssertionError(implementation + " must implement the AsyncService of its service"));
         try {
             return ((ServiceDescriptor)
                             generated.getMethod("getServiceDescriptor").invoke(null))
