@@ -170,7 +170,9 @@ final class History {
                             .allMatch(write -> value.startsWith(COMPLIANCE)
                                     && write.value(name).compareTo(value) <= 0);
         }
-        return value.equals(ABSENT) && writes.stream().noneMatch(write -> isDone(write, site))
+        // Replicas are private at first, whatever their original is.
+        boolean initial = value.equals(ABSENT) || (name.equals(Attempt.ACL) && value.equals("private"));
+        return (initial && writes.stream().noneMatch(write -> isDone(write, site)))
                 || writes.stream()
                         .filter(write -> isValue(write, name, value))
                         .anyMatch(write ->

@@ -82,6 +82,16 @@ class HistoryTest {
     }
 
     @Test
+    void replicaMayStayPrivateAfterAChangeWithoutAnswer() {
+        change("a", VERSION, CONTENT, "0").with(Attempt.ACL, "private");
+        Attempt opening = history.begin("b", VERSION).with(Attempt.ACL, "public-read");
+        State unchanged = state("b", found(VERSION, CONTENT, "0", Attempt.ACL, "private"));
+        assertThat(contradictions(unchanged)).isEmpty();
+        opening.end(Outcome.DONE);
+        assertThat(contradictions(unchanged)).hasSize(1);
+    }
+
+    @Test
     void lostLocksAreFound() {
         change("a", VERSION, CONTENT, "0").with(LEGAL_HOLD, "OFF").with(RETENTION, ABSENT);
         change("a", VERSION, LEGAL_HOLD, "ON");
