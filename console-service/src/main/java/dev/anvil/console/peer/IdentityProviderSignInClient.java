@@ -12,8 +12,10 @@ import dev.anvil.console.session.IdentityProviderSignIn;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import org.springframework.stereotype.Component;
 
 /** Exchanges tokens of identity providers with a gateway, which also chooses the role. */
+@Component
 final class IdentityProviderSignInClient implements IdentityProviderSignIn, AutoCloseable {
     private static final Duration SESSION_DURATION = Duration.ofHours(1);
     private static final Duration CACHE_LIFETIME = Duration.ofMinutes(1);

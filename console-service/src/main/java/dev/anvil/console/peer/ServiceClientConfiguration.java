@@ -66,9 +66,4 @@ class ServiceClientConfiguration {
                 .credentialsProvider(AnonymousCredentialsProvider.create())
                 .build();
     }
-
-    @Bean
-    IdentityProviderSignInClient identityProviderSignIn(GatewaySettings settings, ClientSecretSettings secrets) {
-        return new IdentityProviderSignInClient(settings, secrets);
-    }
 }

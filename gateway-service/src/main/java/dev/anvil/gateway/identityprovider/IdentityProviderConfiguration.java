@@ -1,7 +1,6 @@
 package dev.anvil.gateway.identityprovider;
 
 import com.github.benmanes.caffeine.cache.Ticker;
-import dev.anvil.gateway.catalogue.RoleSource;
 import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSettings;
 import dev.anvil.runtime.tls.TrustedAuthorities;
@@ -45,21 +44,6 @@ class IdentityProviderConfiguration {
     @Bean
     SignInRoleResolver signInRoleResolver(SignInMethods methods) {
         return new SignInRoleResolver(methods::providers);
-    }
-
-    @Bean
-    SignInOptionsApi signInOptionsApi(SignInMethods methods) {
-        return new SignInOptionsApi(methods);
-    }
-
-    @Bean
-    ProviderDiagnostics providerDiagnostics(
-            IdentitySettings settings,
-            SignInMethods methods,
-            IdentityProviderHttpClient documents,
-            AccountOidcProviderSource accountProviders,
-            RoleSource roles) {
-        return new ProviderCheck(settings, methods, documents, accountProviders, roles);
     }
 
     @Bean

@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /** Contacts the identity providers and compares their configuration with the accounts. */
+@Component
 final class ProviderCheck implements ProviderDiagnostics {
     private final IdentitySettings settings;
     private final SignInMethods methods;

@@ -6,8 +6,10 @@ import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.springframework.stereotype.Component;
 
 /** Lists the ways to sign in, for {@code anvil login} and the console. AWS has no such API. */
+@Component
 final class SignInOptionsApi implements AwsQueryApi {
     private static final String LIST = "ListSignInProviders";
 

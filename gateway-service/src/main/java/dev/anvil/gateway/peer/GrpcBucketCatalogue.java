@@ -21,16 +21,19 @@ import dev.anvil.model.TenantId;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Accesses buckets through the metadata service. */
+@Component
 final class GrpcBucketCatalogue implements BucketCatalogue {
     private final BucketCatalogueBlockingStub stub;
     private final SharedCache sharedCache;
 
-    GrpcBucketCatalogue(Channel channel, SharedCache sharedCache) {
-        this.sharedCache = sharedCache;
+    GrpcBucketCatalogue(Channel channel, @Nullable SharedCache sharedCache) {
+        this.sharedCache = Objects.requireNonNullElse(sharedCache, SharedCache.NONE);
         this.stub = BucketCatalogueGrpc.newBlockingStub(channel);
     }
 

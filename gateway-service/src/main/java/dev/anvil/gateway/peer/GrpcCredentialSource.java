@@ -17,15 +17,19 @@ import dev.anvil.model.AppPolicy;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 
 /** Looks up credentials through the metadata service. */
+@Component
 final class GrpcCredentialSource implements CredentialSource {
     private final AppCatalogueBlockingStub stub;
     private final SharedCache sharedCache;
 
-    GrpcCredentialSource(Channel channel, SharedCache sharedCache) {
-        this.sharedCache = sharedCache;
+    GrpcCredentialSource(Channel channel, @Nullable SharedCache sharedCache) {
+        this.sharedCache = Objects.requireNonNullElse(sharedCache, SharedCache.NONE);
         this.stub = AppCatalogueGrpc.newBlockingStub(channel);
     }
 

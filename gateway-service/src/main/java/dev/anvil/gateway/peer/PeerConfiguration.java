@@ -3,15 +3,11 @@ package dev.anvil.gateway.peer;
 import dev.anvil.catalogue.peer.CatalogueStampCache;
 import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
 import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
-import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
-import dev.anvil.gateway.catalogue.CredentialSource;
-import dev.anvil.gateway.sharedcache.SharedCache;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import io.grpc.ManagedChannel;
 import java.time.Duration;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -25,16 +21,6 @@ class PeerConfiguration {
     @Bean(destroyMethod = "shutdownNow")
     ManagedChannel metadataChannel(ServiceChannelFactory channels, MetadataSettings settings) {
         return channels.open(settings.metadata());
-    }
-
-    @Bean
-    BucketCatalogue bucketCatalogue(ManagedChannel metadataChannel, ObjectProvider<SharedCache> sharedCache) {
-        return new GrpcBucketCatalogue(metadataChannel, sharedCache.getIfAvailable(() -> SharedCache.NONE));
-    }
-
-    @Bean
-    CredentialSource credentialSource(ManagedChannel metadataChannel, ObjectProvider<SharedCache> sharedCache) {
-        return new GrpcCredentialSource(metadataChannel, sharedCache.getIfAvailable(() -> SharedCache.NONE));
     }
 
     @Bean

@@ -34,12 +34,10 @@ class PlacementAuditConfiguration {
     BackgroundTask corruptShardReports(
             ShardPlacementClient placements,
             ShardDamageClient damageClient,
-            MembershipLink membership,
-            NodeId workerId,
+            AssignedDrives drives,
             PlacementAuditSettings settings,
             InstantSource clock) {
-        CorruptShardReporter reporter = new CorruptShardReporter(
-                placements, damageClient, new AssignedDrives(workerId, membership::current), clock);
+        CorruptShardReporter reporter = new CorruptShardReporter(placements, damageClient, drives, clock);
         return BackgroundTask.every(settings.askEvery(), "corrupt-shard-reports", reporter::reportCorruptShards);
     }
 

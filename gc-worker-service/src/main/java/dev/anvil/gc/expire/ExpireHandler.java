@@ -19,10 +19,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.stereotype.Component;
 
 /** Applies the lifecycle rules of a bucket. The task repeats as long as the bucket exists. */
 @Component
+@EnableConfigurationProperties(ExpireSettings.class)
 final class ExpireHandler implements TaskHandler {
     private final BucketContentsClient contents;
     private final ExpireSettings settings;

@@ -23,8 +23,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.springframework.stereotype.Component;
 
 /** Accesses the regional catalogue through the metadata service. */
+@Component
 final class GrpcBlobCatalogue implements BlobCatalogue {
     private final BlobCatalogueBlockingStub stub;
 

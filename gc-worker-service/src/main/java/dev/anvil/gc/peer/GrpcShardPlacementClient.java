@@ -17,8 +17,10 @@ import dev.anvil.model.ShardId;
 import io.grpc.Channel;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Reads the locations of shards from the metadata service. */
+@Component
 final class GrpcShardPlacementClient implements ShardPlacementClient {
     private final BlobCatalogueBlockingStub stub;
 

@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.Environment;
+import org.springframework.stereotype.Component;
 
 /**
  * Announces this worker to membership. It serves no calls, so it announces its management address, or port 0 without
  * one. It must not announce anything before the port is known, because a later change of the address would look like a
  * second process with the same id.
  */
+@Component
 final class WorkerAnnouncementSource implements AnnouncementSource, ApplicationListener<ApplicationStartedEvent> {
     private final NodeId self;
     private volatile @Nullable NodeAnnouncement announcement;

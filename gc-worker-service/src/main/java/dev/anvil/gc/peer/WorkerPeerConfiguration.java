@@ -14,8 +14,6 @@ import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
 import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
 import dev.anvil.erasure.ErasureCoderFactory;
 import dev.anvil.gc.audit.DrivesInUseReporter;
-import dev.anvil.gc.audit.ShardPlacementClient;
-import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.DrivesDeclaredLost;
 import dev.anvil.gc.expire.BucketContentsClient;
 import dev.anvil.model.NodeId;
@@ -52,11 +50,6 @@ class WorkerPeerConfiguration {
         return NodeId.create();
     }
 
-    @Bean
-    WorkerAnnouncementSource workerAnnouncementSource(NodeId workerId) {
-        return new WorkerAnnouncementSource(workerId);
-    }
-
     @Bean(destroyMethod = "shutdownNow")
     ManagedChannel metadataChannel(ServiceChannelFactory channels, WorkerCatalogueSettings settings) {
         return channels.open(settings.hosts());
@@ -68,19 +61,9 @@ class WorkerPeerConfiguration {
     }
 
     @Bean
-    BlobCatalogue catalogue(ManagedChannel metadataChannel) {
-        return new GrpcBlobCatalogue(metadataChannel);
-    }
-
-    @Bean
     BucketContentsClient bucketContents(ManagedChannel metadataChannel) {
         return new GrpcBucketContentsClient(
                 metadataChannel, new GrpcObjectCatalogue(metadataChannel), new GrpcUploadCatalogue(metadataChannel));
-    }
-
-    @Bean
-    ShardPlacementClient placements(ManagedChannel metadataChannel) {
-        return new GrpcShardPlacementClient(metadataChannel);
     }
 
     @Bean

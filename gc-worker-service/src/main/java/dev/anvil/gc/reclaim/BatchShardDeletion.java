@@ -12,11 +12,13 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.springframework.stereotype.Component;
 
 /**
  * Deletes the shards of many blobs with one call per drive. If a drive does not confirm, only the blobs with shards on
  * it remain.
  */
+@Component
 final class BatchShardDeletion {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.springframework.stereotype.Component;
 
 /**
  * Deletes the shards of dead blobs and then lets the catalogue forget the blobs, with one look-up for all of them, one
@@ -29,6 +30,7 @@ import java.util.Set;
  * complete when every drive has confirmed the deletion or was declared lost by an operator. Two workers may do this
  * concurrently, since deleting a missing shard succeeds.
  */
+@Component
 final class ReclaimHandler implements BatchHandler {
     private final BlobCatalogue catalogue;
     private final BatchShardDeletion deletion;

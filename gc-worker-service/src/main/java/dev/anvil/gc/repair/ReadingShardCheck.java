@@ -13,8 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.springframework.stereotype.Component;
 
 /** Checks a shard by reading all of it, which verifies the checksums of its records. */
+@Component
 final class ReadingShardCheck implements ShardCheck {
     private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(30);
 

@@ -1,7 +1,6 @@
 package dev.anvil.gc.repair;
 
 import dev.anvil.blob.BlobRepairer;
-import dev.anvil.blob.DrivesClient;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.HealthyTargetDriveSelector;
 import dev.anvil.gc.blob.LostDriveDetector;
@@ -17,7 +16,7 @@ class RepairConfiguration {
     RepairHandler repairHandler(
             BlobCatalogue catalogue,
             BlobRepairer repairer,
-            DrivesClient drives,
+            ShardCheck check,
             MembershipLink membership,
             LostDriveDetector lostDrives,
             RetryDelay retryDelay,
@@ -25,7 +24,7 @@ class RepairConfiguration {
         return new RepairHandler(
                 catalogue,
                 repairer,
-                new ReadingShardCheck(drives),
+                check,
                 new HealthyTargetDriveSelector(membership::current),
                 lostDrives::isLost,
                 retryDelay,

@@ -12,11 +12,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
 
 /**
  * Assigns each drive to one worker by rendezvous hashing, without communication between the workers. While workers have
  * different views, a drive may be processed twice or not at all, which does no harm.
  */
+@Component
 public final class AssignedDrives implements Supplier<Set<DriveId>> {
     private static final long MULTIPLIER = 0x9E37_79B9_7F4A_7C15L;
 

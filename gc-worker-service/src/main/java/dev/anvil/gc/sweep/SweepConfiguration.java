@@ -1,8 +1,6 @@
 package dev.anvil.gc.sweep;
 
-import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
-import dev.anvil.runtime.membership.MembershipLink;
 import java.time.InstantSource;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
@@ -14,11 +12,9 @@ import org.springframework.context.annotation.Configuration;
 @EnableConfigurationProperties(SweepSettings.class)
 class SweepConfiguration {
     @Bean
-    BackgroundTask sweepTask(
-            DriveSweep sweep, SweepSettings settings, NodeId workerId, MembershipLink membership, InstantSource clock) {
+    BackgroundTask sweepTask(DriveSweep sweep, SweepSettings settings, AssignedDrives drives, InstantSource clock) {
         RandomGenerator random = () -> ThreadLocalRandom.current().nextLong();
-        SweepScheduler schedule = new SweepScheduler(
-                sweep, new AssignedDrives(workerId, membership::current), settings.every(), clock, random);
+        SweepScheduler schedule = new SweepScheduler(sweep, drives, settings.every(), clock, random);
         return new BackgroundTask("sweeps", () -> {
             schedule.sweepDueDrives();
             return schedule.pause();
