@@ -169,6 +169,16 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="AnvilReplicationDelayed",alertstate="firing",severity="warning"}'
             value: 1
+  - name: AnvilMassDeletion
+    interval: 1m
+    input_series:
+      - { series: "anvil_bucket_mass_deletion_objects{tenant=\"t\",bucket=\"b\",undo_at=\"x\"}", values: "5000x5" }
+    promql_expr_test:
+      - expr: ALERTS{alertname="AnvilMassDeletion",alertstate="firing"}
+        eval_time: 2m
+        exp_samples:
+          - labels: 'ALERTS{alertname="AnvilMassDeletion",alertstate="firing",severity="warning",tenant="t",bucket="b",undo_at="x"}'
+            value: 1
   - name: AnvilDatabaseDiskAlmostFull
     interval: 1m
     input_series:

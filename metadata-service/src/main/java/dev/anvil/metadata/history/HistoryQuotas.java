@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 @Component
 @ConditionalOnGlobalDatabase
 @ConditionalOnRegionalDatabase
-final class HistoryQuotas {
+public final class HistoryQuotas {
     private static final int BUCKETS_PER_ROUND = 20;
 
     private final HistoryExpiry expiry;
@@ -42,7 +42,7 @@ final class HistoryQuotas {
         this.region = region;
     }
 
-    void enforce() {
+    public void enforce() {
         for (Bucket bucket : buckets.find(reported.withHistoryOverQuota(region, BUCKETS_PER_ROUND))) {
             expiry.dropWhile(
                     bucket.id(),

@@ -85,6 +85,10 @@ public final class RunningService implements AutoCloseable {
         return context.getBean(schema == Schema.GLOBAL ? "globalJdbc" : "regionalJdbc", JdbcClient.class);
     }
 
+    <T> T bean(Class<T> type) {
+        return context.getBean(type);
+    }
+
     URI management(String path) {
         String port = context.getEnvironment().getRequiredProperty("local.server.port");
         return URI.create("http://127.0.0.1:" + port + path);

@@ -1,0 +1,346 @@
+package dev.anvil.metadata.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.attribute.RetentionMode;
+import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.catalogue.listing.ObjectSummary;
+import dev.anvil.catalogue.listing.VersionQuery;
+import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.usage.BucketUsage;
+import dev.anvil.model.BlobId;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.ObjectKey;
+import dev.anvil.model.PointInTime;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Examples of what the history does. {@link HistoryModelIT} combines its operations at random. */
+class HistoryIT {
+    private static final HistoryFixture HISTORY = new HistoryFixture();
+    private static final RegionalCatalogue CATALOGUE = HISTORY.catalogue;
+
+    private final Instant tomorrow = Instant.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS);
+
+    private final BucketId bucket = HISTORY.bucket(Versioning.OFF);
+
+    @AfterAll
+    static void close() {
+        HISTORY.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void undeleteBringsTheLastStateOfDeletedKeysBackAndChangesNoOthers(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        CATALOGUE.put(bucket, "a/earlier", 1);
+        CATALOGUE.delete(bucket, "a/earlier");
+        PointInTime since = HISTORY.now(bucket).at();
+        for (String key : List.of("a/deleted", "a/kept", "b")) {
+            CATALOGUE.put(bucket, key, 2);
+            HISTORY.putMultipart(bucket, key, 3);
+        }
+        CATALOGUE.delete(bucket, "a/deleted");
+        CATALOGUE.delete(bucket, "a/deleted");
+        CATALOGUE.delete(bucket, "b");
+
+        BucketChange change = HISTORY.run(BucketChangeRequest.undelete(bucket, since, "a/", false));
+
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("a/deleted", 3L, "a/kept", 3L));
+        assertThat(change).extracting("added", "replaced", "deleted", "bytes").containsExactly(1L, 0L, 0L, 3L);
+        HISTORY.run(BucketChangeRequest.undelete(bucket, null, "", false));
+        assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("a/earlier", "a/deleted", "a/kept", "b");
+    }
+
+    @Test
+    void aBranchCanUndeleteWhatItInherited() {
+        CATALOGUE.put(bucket, "k", 1);
+        BucketId branch = HISTORY.branch(bucket);
+        CATALOGUE.delete(branch, "k");
+        HISTORY.histories.setRetention(branch, Duration.ZERO);
+        CATALOGUE.expireHistory();
+
+        HISTORY.run(BucketChangeRequest.undelete(branch, null, "k", true));
+
+        assertThat(HISTORY.sizes(branch)).isEqualTo(Map.of("k", 1L));
+    }
+
+    @Test
+    void aRestoreOfAVersionedBucketOnlyAddsVersionsAndGivesThemTheRetention() {
+        BucketId bucket = HISTORY.bucket(Versioning.ENABLED);
+        CATALOGUE.put(bucket, "k", 1);
+        BucketId past = HISTORY.now(bucket);
+        CATALOGUE.put(bucket, "k", 2);
+        CATALOGUE.put(bucket, "new", 3);
+        Retention retention = new Retention(RetentionMode.COMPLIANCE, tomorrow);
+        UUID change = HISTORY.changes.start(BucketChangeRequest.restore(bucket, past, "", false), retention);
+
+        HISTORY.advanceWhile(BucketChange.State.PREPARING, bucket, change);
+        ObjectVersion published = CATALOGUE.get(bucket, "k");
+        assertThat(CATALOGUE.get(bucket, "k", published.version())).isEqualTo(published);
+        refused(RefusalReason.CATALOGUE_AWAY, () -> versions(bucket));
+        HISTORY.advanceWhile(BucketChange.State.APPLYING, bucket, change);
+
+        assertThat(CATALOGUE.get(bucket, "k").version()).isEqualTo(published.version());
+        assertThat(versions(bucket)).containsExactly("k 1", "k 2", "k 1", "new 0", "new 3");
+        refused(RefusalReason.OBJECT_LOCKED, () -> CATALOGUE.delete(bucket, "k", published.version()));
+        refused(RefusalReason.OBJECT_LOCKED, () -> HISTORY.histories.purge(bucket, new ObjectKey("k")));
+    }
+
+    @Test
+    void aRestoreIntoAnotherBucketNeedsAnEmptyPrefixAndCopiesNoAcl() {
+        CATALOGUE.put(bucket, "a/k", 1);
+        CATALOGUE.updates.putAcl(bucket, new ObjectKey("a/k"), null, null, "public");
+        BucketId target = HISTORY.bucket(Versioning.OFF);
+        CATALOGUE.put(target, "other", 2);
+
+        refused(
+                RefusalReason.BUCKET_NOT_EMPTY,
+                () -> HISTORY.run(BucketChangeRequest.restore(target, bucket, "", false)));
+        HISTORY.run(BucketChangeRequest.restore(target, bucket, "a/", false));
+
+        assertThat(HISTORY.sizes(target)).isEqualTo(Map.of("a/k", 1L, "other", 2L));
+        assertThat(CATALOGUE.get(target, "a/k").attributes()).isEqualTo(ObjectAttributes.NONE);
+    }
+
+    @Test
+    void aPageOfDifferencesNeverLeavesThePrefix() {
+        BucketId empty = HISTORY.now(bucket);
+        CATALOGUE.put(bucket, "a", 1);
+        CATALOGUE.put(bucket, "b/k", 1);
+
+        DifferencePage page = HISTORY.changes.preview(BucketChangeRequest.restore(bucket, empty, "b/", false), "a");
+
+        assertThat(page.differences()).map(DifferencePage.Difference::key).containsExactly("b/k");
+    }
+
+    @Test
+    void aListingOfThePastContinuesAfterManyKeysThatDidNotExist() {
+        CATALOGUE.put(bucket, "z/old", 1);
+        BucketId past = HISTORY.snapshot(bucket, "before");
+        IntStream.range(0, 30).forEach(i -> CATALOGUE.put(bucket, "z/new-" + i, 1));
+        List<String> listed = new ArrayList<>();
+        int pages = 0;
+        for (String after = ""; after != null; pages++) {
+            Map<String, Object> first = CATALOGUE
+                    .jdbc
+                    .sql("select kind, key from list_layers(?, 'before', '', '/', ?, 10, 2)")
+                    .params(past.value(), after)
+                    .query()
+                    .singleRow();
+            after = Objects.equals(first.get("kind"), 2) ? String.valueOf(first.get("key")) : null;
+            if (after == null) {
+                listed.add(String.valueOf(first.get("key")));
+            }
+        }
+
+        assertThat(listed).containsExactly("z/");
+        assertThat(pages).isGreaterThan(2);
+    }
+
+    @Test
+    void expiredHistoryReleasesItsBlobsUnlessASnapshotHoldsThem() {
+        CATALOGUE.put(bucket, "k", 10);
+        BucketId snapshot = HISTORY.snapshot(bucket, "held");
+        CATALOGUE.put(bucket, "k", 20);
+        BucketId past = HISTORY.now(bucket);
+        BlobId second = CATALOGUE.get(bucket, "k").blobs().findFirst().orElseThrow();
+        CATALOGUE.delete(bucket, "k");
+        assertThat(CATALOGUE.reclaims()).doesNotContain(second);
+        assertThat(usage()).isEqualTo(new BucketUsage(0, 0, 0, 0, 30, 0));
+
+        HISTORY.histories.setRetention(bucket, Duration.ZERO);
+
+        assertThat(CATALOGUE.reclaims()).contains(second);
+        assertThat(usage()).isEqualTo(new BucketUsage(0, 0, 0, 0, 10, 10));
+        assertThat(HISTORY.sizes(snapshot)).isEqualTo(Map.of("k", 10L));
+        refused(RefusalReason.INVALID_ARGUMENT, () -> HISTORY.sizes(past));
+        refused(RefusalReason.BUCKET_NOT_EMPTY, () -> CATALOGUE.buckets.markDeletedIfEmpty(bucket));
+
+        HISTORY.snapshots.delete(bucket, new PointInTime.SnapshotName("held"));
+        CATALOGUE.expireHistory();
+
+        assertThat(usage()).isEqualTo(BucketUsage.ZERO);
+        refused(RefusalReason.NO_SUCH_BUCKET, () -> HISTORY.sizes(snapshot));
+    }
+
+    @Test
+    void theOldestHistoryOfAllBucketsIsDroppedFirst() {
+        try (HistoryFixture alone = new HistoryFixture()) {
+            List<BucketId> buckets = List.of(alone.bucket(Versioning.OFF), alone.bucket(Versioning.OFF));
+            for (int i = 0; i < 6; i++) {
+                alone.catalogue.put(buckets.get(i % 2), "k" + i, 100);
+                alone.catalogue.delete(buckets.get(i % 2), "k" + i);
+            }
+
+            assertThat(alone.catalogue.expiry.dropOldest(250)).isEqualTo(new HistoryExpiry.Dropped(300, false));
+            assertThat(alone.catalogue
+                            .jdbc
+                            .sql("select key from object_history")
+                            .query(String.class)
+                            .list())
+                    .containsExactlyInAnyOrder("k3", "k4", "k5");
+            assertThat(alone.catalogue.expiry.dropOldest(1_000)).isEqualTo(new HistoryExpiry.Dropped(300, true));
+        }
+    }
+
+    @Test
+    void nothingRemovesALockedSnapshotOrItsObjects() {
+        PointInTime.SnapshotName name = new PointInTime.SnapshotName("locked");
+        CATALOGUE.put(bucket, "k", 1);
+        BucketId branch = HISTORY.branch(bucket);
+        HISTORY.snapshots.create(branch, name, tomorrow);
+        CATALOGUE.delete(bucket, "k");
+        CATALOGUE.delete(branch, "k");
+
+        refused(RefusalReason.OBJECT_LOCKED, () -> HISTORY.snapshots.delete(branch, name));
+        refused(RefusalReason.OBJECT_LOCKED, () -> HISTORY.snapshots.lock(branch, name, tomorrow.minusSeconds(1)));
+        refused(RefusalReason.OBJECT_LOCKED, () -> HISTORY.histories.purge(bucket, new ObjectKey("k")));
+        refused(RefusalReason.OBJECT_LOCKED, () -> HISTORY.discard(branch));
+        refused(RefusalReason.BUCKET_NOT_EMPTY, () -> CATALOGUE.buckets.markDeletedIfEmpty(branch));
+        refused(RefusalReason.BUCKET_NOT_EMPTY, () -> CATALOGUE.buckets.markDeletedIfEmpty(bucket));
+        CATALOGUE.expiry.dropWhile(bucket, () -> true);
+        CATALOGUE.expiry.dropWhile(branch, () -> true);
+
+        assertThat(HISTORY.sizes(branch.at(name))).isEqualTo(Map.of("k", 1L));
+    }
+
+    @Test
+    void aPurgeRemovesTheContentFromTheHistorySnapshotsAndBranches() {
+        CATALOGUE.put(bucket, "k", 1);
+        BucketId snapshot = HISTORY.snapshot(bucket, "first");
+        HISTORY.putMultipart(bucket, "k", 2);
+        List<BlobId> blobs = Stream.of(snapshot, bucket)
+                .flatMap(state -> CATALOGUE.get(state, "k").blobs())
+                .toList();
+        BucketId tagged = HISTORY.branch(bucket);
+        HISTORY.tag(tagged, "k", "v");
+        BucketId overwritten = HISTORY.branch(bucket);
+        CATALOGUE.put(overwritten, "k", 3);
+        refused(RefusalReason.INVALID_BUCKET_STATE, () -> HISTORY.histories.purge(tagged, new ObjectKey("k")));
+
+        assertThat(HISTORY.histories.purge(bucket, new ObjectKey("k"))).isEqualTo(2);
+
+        assertThat(List.of(bucket, snapshot, tagged))
+                .allSatisfy(state -> assertThat(HISTORY.sizes(state)).isEmpty());
+        assertThat(HISTORY.sizes(overwritten)).isEqualTo(Map.of("k", 3L));
+        assertThat(CATALOGUE.reclaims()).containsAll(blobs);
+    }
+
+    @Test
+    void aSnapshotContainsWhatWasWrittenWhileTheClockWasAhead() {
+        CATALOGUE.put(bucket, "k", 1);
+        for (String shift : List.of("object_version set since = since", "usage_delta set changed = changed")) {
+            CATALOGUE
+                    .jdbc
+                    .sql("update " + shift + " + '1 hour' where bucket_id = ?")
+                    .param(bucket.value())
+                    .update();
+        }
+
+        BucketId snapshot = HISTORY.snapshot(bucket, "late");
+        CATALOGUE.put(bucket, "k", 2);
+        CATALOGUE.put(bucket, "new", 3);
+
+        assertThat(HISTORY.sizes(snapshot)).isEqualTo(Map.of("k", 1L));
+    }
+
+    @Test
+    void schedulesThatAreDueShareASnapshotWhichExpires() {
+        List<BucketSnapshots.Schedule> schedules = List.of(
+                new BucketSnapshots.Schedule(Duration.ofDays(1), Duration.ofDays(2), true),
+                new BucketSnapshots.Schedule(Duration.ofDays(7), Duration.ofDays(30), false));
+        HISTORY.snapshots.setSchedules(bucket, schedules);
+        assertThat(HISTORY.snapshots.followSchedules()).isTrue();
+        HISTORY.snapshots.setSchedules(bucket, schedules);
+        assertThat(HISTORY.snapshots.followSchedules()).isFalse();
+
+        assertThat(HISTORY.snapshots.schedules(bucket)).isEqualTo(schedules);
+        assertThat(HISTORY.snapshots.list(bucket)).singleElement().satisfies(snapshot -> {
+            assertThat(snapshot.name().value()).startsWith("auto-");
+            assertThat(Duration.between(snapshot.lockedUntil(), snapshot.expires())
+                            .toDays())
+                    .isEqualTo(28);
+        });
+        CATALOGUE
+                .jdbc
+                .sql("update snapshot set expires = now(), locked_until = now() where bucket_id = ?")
+                .param(bucket.value())
+                .update();
+        HISTORY.snapshots.followSchedules();
+        assertThat(HISTORY.snapshots.list(bucket)).isEmpty();
+    }
+
+    @Test
+    void aMassDeletionIsReportedWithTheTimeThatUndoesIt() {
+        List<String> keys = IntStream.range(0, 150).mapToObj(i -> "k" + i).toList();
+        keys.forEach(key -> CATALOGUE.put(bucket, key, 1));
+        keys.subList(0, 50).forEach(key -> CATALOGUE.delete(bucket, key));
+        assertThat(massDeletion()).isNull();
+
+        keys.subList(50, 150).forEach(key -> CATALOGUE.put(bucket, key, 2));
+
+        BucketHistories.MassDeletion deletion = Objects.requireNonNull(massDeletion());
+        assertThat(deletion.objects()).isEqualTo(150);
+        BucketId before = bucket.at(PointInTime.Time.justBefore(deletion.started()));
+        HISTORY.run(BucketChangeRequest.restore(bucket, before, "", false));
+        assertThat(HISTORY.sizes(bucket).values()).hasSize(150).containsOnly(1L);
+        assertThat(massDeletion()).isNull();
+    }
+
+    @Test
+    void theUsualRateOfDeletionsIsNotReported() {
+        CATALOGUE
+                .jdbc
+                .sql("insert into removal_count values (?, now() - interval '1 day', now() - interval '1 day', 100)")
+                .param(bucket.value())
+                .update();
+        IntStream.range(0, 150).forEach(_ -> CATALOGUE.put(bucket, "k", 1));
+
+        assertThat(massDeletion()).isNull();
+    }
+
+    private BucketHistories.@Nullable MassDeletion massDeletion() {
+        CATALOGUE.usage.aggregate();
+        CATALOGUE.database.call("select note_mass_deletions()");
+        return HISTORY.histories.describe(bucket).massDeletion();
+    }
+
+    private BucketUsage usage() {
+        return CATALOGUE.usage.of(List.of(bucket));
+    }
+
+    private static List<String> versions(BucketId bucket) {
+        return CATALOGUE.listings.versions(new VersionQuery(bucket, "", "", "", "", 100)).entries().stream()
+                .map(ObjectSummary.class::cast)
+                .map(version -> version.key() + " " + version.size())
+                .toList();
+    }
+
+    private static void refused(RefusalReason reason, ThrowingCallable call) {
+        assertThatExceptionOfType(ServiceFailure.class)
+                .isThrownBy(call)
+                .extracting(ServiceFailure::refusal)
+                .isEqualTo(reason);
+    }
+}
