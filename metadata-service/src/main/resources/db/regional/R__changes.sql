@@ -201,18 +201,20 @@ begin
     return c;
 end $$;
 
--- Stages the differences among the next keys, until the deadline.
-create or replace function stage_differences(c bucket_change, p_limit integer, p_deadline timestamptz)
+-- Stages the differences among the next keys.
+create or replace function stage_differences(c bucket_change, p_limit integer)
 returns bucket_change language plpgsql as $$
 declare
     most_conflicts constant integer := 100;
     versioning smallint := (select b.versioning from bucket b where b.bucket_id = c.bucket_id);
     d record;
     staged object_version;
+    page object_version[] := '{}';
+    blobs uuid[] := '{}';
 begin
     for d in select * from differences_of(c, p_limit) loop
         c.from_key := d.key;
-        exit when d.kind is null or staged.key is not null and clock_timestamp() > p_deadline;
+        exit when d.kind is null or cardinality(blobs) >= 2 * p_limit;
         if d.conflict then
             c.conflicts := (c.conflicts || d.key)[:most_conflicts];
             continue;
@@ -223,13 +225,16 @@ begin
             staged := without_versioning(clone_version(d.wanted, c.change_id));
             staged.retention_mode := c.retention_mode;
             staged.retain_until := c.retain_until;
+            blobs := blobs || blobs_of(staged);
         end if;
         staged.version_id := case when versioning = 1 then staged.commit_id else null_version() end;
         staged.modified := c.cut;
         staged.since := c.cut;
-        insert into object_version values (staged.*);
+        page := array_append(page, staged);
         c := count_difference(c, d.kind, staged.size, 1);
     end loop;
+    perform take_references(blobs);
+    insert into object_version select * from unnest(page);
     return c;
 end $$;
 
@@ -304,6 +309,42 @@ begin
     perform place_version(p_bucket.versioning, present, staged, '{}', '{}', null);
 end $$;
 
+-- Like apply_staged_row for many keys, if they are new objects of one blob in a bucket without versioning and events,
+-- or replace such objects. The other keys stay as they are.
+create or replace function apply_ordinary_rows(p_bucket bucket, p_keys text[]) returns void
+language plpgsql as $$
+declare
+    moved object_version[];
+begin
+    with staged as (
+        delete from object_version s
+        where s.bucket_id = p_bucket.change_id and s.latest and s.key = any (p_keys) and s.blob_id is not null
+            and not exists (
+                select from object_version o
+                where o.bucket_id = p_bucket.bucket_id and o.key = s.key and o.latest
+                    and (o.copied or o.size = 0 or is_held(o, false))
+                offset 0)
+        returning s::object_version as version, s.key, s.size
+    ), gone as (
+        delete from object_version o
+        where o.bucket_id = p_bucket.bucket_id and o.latest and o.key = any (array(select key from staged))
+        returning o::object_version as version, o.key, o.size
+    ), kept as (
+        insert into object_history (bucket_id, since, until, key, version)
+        select p_bucket.bucket_id, since_of(version), p_bucket.published, key, version from gone
+    ), counted as (
+        insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, history_bytes)
+        select p_bucket.bucket_id, sum(objects), sum(objects), sum(objects * size), 0,
+            sum(case when objects < 0 then size else 0 end)
+        from (select 1 as objects, size from staged union all select -1, size from gone) as change having count(*) > 0
+    )
+    select array_agg(jsonb_populate_record(version, jsonb_build_object(
+        'bucket_id', p_bucket.bucket_id, 'since', p_bucket.published,
+        'modified', date_trunc('milliseconds', p_bucket.published))))
+    into moved from staged;
+    insert into object_version select * from unnest(moved);
+end $$;
+
 -- Gives a key the row that readers see for it, so that the functions that change keys need not know layers. This
 -- changes no answer, for any time. The caller holds the lock of the key.
 create or replace function settle_key(p_bucket uuid, p_key text) returns void
@@ -327,7 +368,7 @@ begin
         inherited := without_versioning(clone_version(inherited, p_bucket));
         inherited.since := '-infinity';
         insert into object_version values (inherited.*);
-        perform note_usage(p_bucket, 1, 1, inherited.size, 0);
+        perform take_references(blobs_of(inherited)), note_usage(p_bucket, 1, 1, inherited.size, 0);
     end if;
 end $$;
 
@@ -341,6 +382,7 @@ declare
     c bucket_change;
     b bucket;
     deadline timestamptz;
+    keys text[];
     staged_key text;
 begin
     select * into c from bucket_change
@@ -353,13 +395,22 @@ begin
         perform lock_bucket_exclusively(c.bucket_id);
         deadline := clock_timestamp() + p_step;
         select * into b from bucket where bucket_id = c.bucket_id;
-        for staged_key in
+        keys := array(
             select key from object_version where bucket_id = p_change and latest and key >= c.from_key
-            order by key limit p_limit
+            order by key limit p_limit);
+        if b.versioning = 0 and b.notifications is null then
+            perform apply_ordinary_rows(b, keys);
+        end if;
+        c.from_key := coalesce(keys[cardinality(keys)], c.from_key);
+        for staged_key in
+            select key from object_version where bucket_id = p_change and latest and key between keys[1] and c.from_key
+            order by key
         loop
             perform apply_staged_row(b, staged_key);
-            c.from_key := staged_key;
-            exit when clock_timestamp() > deadline;
+            if clock_timestamp() > deadline then
+                c.from_key := staged_key;
+                exit;
+            end if;
         end loop;
         c.paused_until := clock_timestamp() + p_step / 2;
         if not exists (select from object_version where bucket_id = p_change and latest and key >= c.from_key) then
@@ -367,7 +418,7 @@ begin
         end if;
     elsif c.from_key is not null then
         perform lock_bucket(c.bucket_id);
-        c := stage_differences(c, p_limit, clock_timestamp() + p_step);
+        c := stage_differences(c, p_limit);
     elsif exists (select from written_key where change_id = p_change offset p_limit) then
         perform lock_bucket(c.bucket_id);
         c := check_written_keys(c, 10 * p_limit, p_reclaim_delay);

@@ -44,19 +44,21 @@ begin
         batch_time := next_time(b.cut, null);
         for place, modified in
             with ordinary as (
-                select one.*, o.version as present, coalesce((o.version).size, 0) as present_size,
-                    greatest(catalogue_clock(), (o.version).modified) as modified,
-                    greatest(batch_time, (o.version).since + interval '1 microsecond') as since
+                select one.*, o.version as present, coalesce(o.size, 0) as present_size,
+                    greatest(catalogue_clock(), o.modified) as modified,
+                    greatest(batch_time, o.since + interval '1 microsecond') as since
                 from generate_subscripts(p_keys, 1) as i
                 cross join lateral (select i as place, p_keys[i] as key, p_blobs[i] as blob_id, p_sizes[i] as size) one
                 left join lateral (
-                    select v::object_version as version from object_version v
+                    select v::object_version as version, v.size, v.modified, v.since,
+                        not v.copied and v.size > 0 and v.legal_hold is null and v.retention_mode is null as ordinary
+                    from object_version v
                     where v.bucket_id = b.bucket_id and v.key = one.key and v.latest offset 0) o on true
                 where locked[i] and p_buckets[i] = b.bucket_id and array_position(p_keys, one.key) = i
                     and one.blob_id is not null and p_strays[i] is null and not p_repairs[i]
                     and num_nonnulls(p_extras[i], p_if_match[i], p_if_none_match[i], p_if_unmodified_since[i]) = 0
                     and check_id_ages(p_oldest[i], p_newest[i], p_commit_age) is null
-                    and coalesce(not (o.version).copied and (o.version).size > 0 and not is_held(o.version, false), true)
+                    and o.ordinary is not false
             ), born as (
                 -- The blob exists if the commit was sent before.
                 insert into blob (blob_id, length, born, refs, unit_bytes, data, parity, state, placement)
@@ -80,8 +82,7 @@ begin
                     commit_id = excluded.commit_id, blob_id = excluded.blob_id, written_by = excluded.written_by,
                     size = excluded.size, modified = excluded.modified, since = excluded.since, part_count = 0,
                     etag = excluded.etag, checksums = excluded.checksums, attributes = excluded.attributes,
-                    tags = excluded.tags, encryption = null, legal_hold = null, retention_mode = null,
-                    retain_until = null, tags_changed = null, retention_changed = null, legal_hold_changed = null
+                    tags = excluded.tags, encryption = null, tags_changed = null, retention_changed = null
             ), counted as (
                 insert into usage_delta (
                     bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed)

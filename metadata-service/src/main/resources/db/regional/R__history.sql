@@ -35,14 +35,23 @@ begin
     perform remember_commit(p_version);
 end $$;
 
--- Returns a row for another bucket, or the same one, with its own parts and references to the same blobs. If the
--- content was deleted since the caller read it, the transaction has to be repeated (rule DEAD).
+-- Adds a reference to each blob. If one has died since the caller read the row that names it, the transaction has to
+-- be repeated (rule DEAD).
+create or replace function take_references(p_blobs uuid[]) returns void
+language plpgsql as $$
+begin
+    if false = any (array(select state = 1 from blob where blob_id = any (p_blobs) order by blob_id for update)) then
+        raise serialization_failure using message = 'the content of an object was deleted';
+    end if;
+    perform change_references(p_blobs, '{}', null);
+end $$;
+
+-- Returns a row for another bucket, or the same one, with its own parts. The caller takes the references to its blobs.
 create or replace function clone_version(p_version object_version, p_bucket uuid) returns object_version
 language plpgsql as $$
 declare
     clone object_version := p_version;
-    parts integer := 0;
-    blobs uuid[];
+    parts integer;
 begin
     clone.bucket_id := p_bucket;
     clone.commit_id := gen_random_uuid();
@@ -53,14 +62,10 @@ begin
         select p_bucket, clone.commit_id, part_number, start, size, blob_id, etag, checksums
         from version_part where bucket_id = p_version.bucket_id and commit_id = p_version.commit_id;
         get diagnostics parts = row_count;
+        if parts <> clone.part_count then
+            raise serialization_failure using message = 'the parts of an object were deleted';
+        end if;
     end if;
-    blobs := blobs_of(clone);
-    if parts <> clone.part_count or not true = all (array(
-            select state = 1 from blob where blob_id = any (blobs) order by blob_id for update)) then
-        raise serialization_failure using message = format('the content of %s was deleted', p_version.key);
-    end if;
-    -- A blob is a part of an object only once.
-    update blob set refs = refs + 1 where blob_id = any (blobs);
     return clone;
 end $$;
 
@@ -70,11 +75,11 @@ create or replace function keep_former_settings(p_stored object_version) returns
 language plpgsql as $$
 declare
     changed timestamptz := next_time((select cut from bucket where bucket_id = p_stored.bucket_id), p_stored.since);
+    former object_version := clone_version(p_stored, p_stored.bucket_id);
 begin
     insert into object_history (bucket_id, since, until, key, version)
-    values (
-        p_stored.bucket_id, since_of(p_stored), changed, p_stored.key, clone_version(p_stored, p_stored.bucket_id));
-    perform note_usage(p_stored.bucket_id, 0, 0, 0, 0, p_stored.size, changed);
+    values (former.bucket_id, since_of(former), changed, former.key, former);
+    perform take_references(blobs_of(former)), note_usage(p_stored.bucket_id, 0, 0, 0, 0, p_stored.size, changed);
     return changed;
 end $$;
 

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Measures snapshots, branches and a restore in a large bucket, and how long a writer waits meanwhile. Disabled by
- * default: {@code -Danvil.benchmark=true}, with {@code -Danvil.history.objects=N} and {@code -Danvil.history.deleted=N}.
+ * Measures snapshots, branches and a restore in a large bucket, and how long a writer waits meanwhile. Needs
+ * {@code -Danvil.benchmark=true}. {@code anvil.history.objects} and {@code anvil.history.deleted} set the sizes.
  */
 @EnabledIfSystemProperty(named = "anvil.benchmark", matches = "true")
 class HistorySpeedIT {
