@@ -211,6 +211,44 @@ begin
     end loop;
 end $$;
 
+-- The commonest page of list_objects as one value, which is several times cheaper to send and to read than rows: up to
+-- p_limit objects without a common prefix. Null if the page is of another kind. PackedListingParser reads it.
+create or replace function pack_objects(p_bucket uuid, p_prefix text, p_delimiter text, p_after text, p_limit integer)
+returns bytea language plpgsql stable
+set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set enable_sort = off
+set jit = off as $$
+declare
+    start text collate "C" := page_start(p_prefix, p_delimiter, p_after);
+    beyond text collate "C" := after_prefix(p_prefix);
+    rest integer := length(p_prefix) + 1;
+    plain boolean;
+begin
+    select not (layered or closed) into plain from bucket where bucket_id = p_bucket;
+    if plain and p_delimiter <> '' then
+        -- Most folders with subfolders show that in their first keys.
+        perform from (
+            select key from object_version
+            where bucket_id = p_bucket and latest and key >= start and key < beyond order by key limit 16) as first
+        where strpos(substr(key, rest), p_delimiter) > 0 limit 1;
+        plain := not found;
+    end if;
+    if plain is not true then
+        return null;
+    end if;
+    return (
+        select case when bool_or(delete_marker or p_delimiter <> '' and strpos(substr(key, rest), p_delimiter) > 0)
+        then null else coalesce(string_agg(
+            uuid_send(version_id) || int8send(size) || timestamptz_send(modified) || textsend(concat_ws(
+                chr(1), etag, coalesce(attributes ->> 'storageClass', ''),
+                case when jsonb_array_length(checksums) > 1 then checksums::text
+                    else coalesce(checksums -> 0 ->> 'algorithm', '') end,
+                checksums -> 0 ? 'parts' is true, key)) || '\x00'::bytea,
+            ''::bytea), ''::bytea) end
+        from (
+            select * from object_version
+            where bucket_id = p_bucket and latest and key >= start and key < beyond order by key limit p_limit) as page);
+end $$;
+
 -- ListObjectVersions: versions and delete markers by key, the newest first. Every key has a latest version; older ones
 -- are read only for keys whose latest ordinal is even. kind is that of list_objects; the row of the end has the
 -- markers of the next page.

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
+import javax.crypto.Mac;
 
 /** The key that is derived from a secret for one credential scope, which is the same for all requests of a day. */
 final class SigningKey {
@@ -17,10 +18,11 @@ final class SigningKey {
             .expireAfterAccess(Duration.ofMinutes(10))
             .build();
 
-    private final byte[] key;
+    /** Never used itself. A clone costs less than finding the provider and preparing the key again. */
+    private final Mac prototype;
 
     private SigningKey(byte[] key) {
-        this.key = key;
+        this.prototype = Hashes.mac("HmacSHA256", key);
     }
 
     /** Only keys for S3 are kept, because region and service of other scopes are not verified. */
@@ -45,6 +47,11 @@ final class SigningKey {
     }
 
     String sign(String stringToSign) {
-        return HexFormat.of().formatHex(Hashes.hmacSha256(key, stringToSign));
+        try {
+            Mac mac = (Mac) prototype.clone();
+            return HexFormat.of().formatHex(mac.doFinal(stringToSign.getBytes(StandardCharsets.UTF_8)));
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException("the JVM's implementation of HMAC cannot be cloned", e);
+        }
     }
 }

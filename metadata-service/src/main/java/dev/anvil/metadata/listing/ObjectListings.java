@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
@@ -33,6 +34,8 @@ public final class ObjectListings {
     /** The number of delete markers after which a page ends early. */
     static final int MAX_SKIPPED_MARKERS = 20_000;
 
+    private static final String LAST_CODE_POINT = Character.toString(Character.MAX_CODE_POINT);
+
     private final RegionalDatabase database;
 
     public ObjectListings(RegionalDatabase database) {
@@ -40,6 +43,31 @@ public final class ObjectListings {
     }
 
     public ObjectPage objects(ListQuery query) {
+        return packedPage(query).orElseGet(() -> pageOfRows(query));
+    }
+
+    /** Returns empty unless the page consists of current objects only. */
+    private Optional<ObjectPage> packedPage(ListQuery query) {
+        int limit = query.limit();
+        if (query.bucket().at() != null || limit == 0) {
+            return Optional.empty();
+        }
+        return database.statement(jdbc -> jdbc.sql("select pack_objects(?, ?, ?, ?, ?)")
+                        .params(query.bucket().value(), query.prefix(), query.delimiter(), query.after(), limit + 1)
+                        .query(byte[].class)
+                        .optional())
+                .map(PackedListingParser::parse)
+                .map(objects -> objects.size() <= limit
+                        ? new ObjectPage(List.copyOf(objects), false, "")
+                        : new ObjectPage(
+                                List.copyOf(objects.subList(0, limit)),
+                                true,
+                                objects.get(limit - 1).key().value()))
+                // Only list_objects can continue after a key that ends like the suffix within_prefix.
+                .filter(page -> !page.nextAfter().endsWith(LAST_CODE_POINT));
+    }
+
+    private ObjectPage pageOfRows(ListQuery query) {
         String at = SqlValues.pointInTime(query.bucket().at());
         String sql = at == null
                 ? "select * from list_objects(?, ?, ?, ?, ?, ?)"

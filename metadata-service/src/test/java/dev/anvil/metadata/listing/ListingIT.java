@@ -2,6 +2,12 @@ package dev.anvil.metadata.listing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.catalogue.ObjectCommit;
+import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.ObjectHeader;
+import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.listing.CommonPrefix;
 import dev.anvil.catalogue.listing.ListEntry;
@@ -12,8 +18,11 @@ import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
+import dev.anvil.model.Checksum;
+import dev.anvil.model.ObjectKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeSet;
@@ -145,6 +154,36 @@ class ListingIT {
         CATALOGUE.delete(bucket, "b/1");
         assertThat(walk(bucket, "", "/", 10)).containsExactly("*a/", "c");
         assertThat(walk(bucket, "", "", 1)).containsExactly("a/2", "c");
+    }
+
+    @Test
+    void aPackedPageHasTheSameEntriesAsRows() {
+        BucketId bucket = CATALOGUE.bucket(Versioning.ENABLED);
+        StoredChecksum whole = new StoredChecksum(new Checksum(Checksum.Algorithm.CRC32, new byte[4]), false, 0);
+        StoredChecksum composite = new StoredChecksum(new Checksum(Checksum.Algorithm.SHA1, new byte[20]), true, 3);
+        List<List<StoredChecksum>> kinds =
+                List.of(List.of(), List.of(whole), List.of(composite), List.of(whole, composite));
+        for (int i = 0; i < kinds.size(); i++) {
+            Map<ObjectHeader, String> headers = i == 1 ? Map.of(ObjectHeader.STORAGE_CLASS, "GLACIER") : Map.of();
+            CATALOGUE.commits.commit(new ObjectCommit(
+                    bucket,
+                    new ObjectKey("\u0001\u00e4/" + i),
+                    RegionalCatalogue.versionId(),
+                    new StoredContent(i + 1, RegionalCatalogue.etag(i), kinds.get(i), RegionalCatalogue.blob(i + 1)),
+                    ObjectAttributes.of(headers, Map.of(), List.of()),
+                    Preconditions.NONE,
+                    null));
+        }
+
+        assertThat(CATALOGUE
+                        .listings
+                        .objects(new ListQuery(bucket, "", "", "", 10))
+                        .entries())
+                .hasSameSizeAs(kinds)
+                .isEqualTo(CATALOGUE
+                        .listings
+                        .versions(new VersionQuery(bucket, "", "", "", "", 10))
+                        .entries());
     }
 
     @Test

@@ -27,17 +27,22 @@ public final class Hashes {
         return HexFormat.of().formatHex(digest("SHA-256").digest(bytes));
     }
 
-    public static byte[] hmac(String algorithm, byte[] key, byte[]... parts) {
+    public static Mac mac(String algorithm, byte[] key) {
         try {
             Mac mac = Mac.getInstance(algorithm);
             mac.init(new SecretKeySpec(key, algorithm));
-            for (byte[] part : parts) {
-                mac.update(part);
-            }
-            return mac.doFinal();
+            return mac;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the JVM does not support " + algorithm, e);
         }
+    }
+
+    public static byte[] hmac(String algorithm, byte[] key, byte[]... parts) {
+        Mac mac = mac(algorithm, key);
+        for (byte[] part : parts) {
+            mac.update(part);
+        }
+        return mac.doFinal();
     }
 
     public static byte[] hmacSha256(byte[] key, byte[] message) {

@@ -5,11 +5,10 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +19,6 @@ public final class XmlWriter {
     /** The namespace of S3's documents. Error documents have none. */
     public static final String S3_NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/";
 
-    private static final DateTimeFormatter MILLIS = DateTimeFormatter.ofPattern(
-                    "uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
-            .withZone(ZoneOffset.UTC);
     private static final int BUFFER_CHARS = 8 * 1024;
 
     private final OutputStream out;
@@ -100,7 +96,25 @@ public final class XmlWriter {
     }
 
     public XmlWriter element(String name, Instant instant) {
-        return element(name, MILLIS.format(instant));
+        // A listing has a thousand of them, and a DateTimeFormatter is several times slower.
+        LocalDateTime time = LocalDateTime.ofEpochSecond(instant.getEpochSecond(), 0, ZoneOffset.UTC);
+        open(name);
+        number(time.getYear(), 1_000, '-');
+        number(time.getMonthValue(), 10, '-');
+        number(time.getDayOfMonth(), 10, 'T');
+        number(time.getHour(), 10, ':');
+        number(time.getMinute(), 10, ':');
+        number(time.getSecond(), 10, '.');
+        number(instant.getNano() / 1_000_000, 100, 'Z');
+        return close();
+    }
+
+    /** Writes a number with leading zeros up to the length of {@code width}, and the character that follows it. */
+    private void number(int value, int width, char next) {
+        for (int limit = width; limit > Math.max(value, 1); limit /= 10) {
+            buffer.append('0');
+        }
+        buffer.append(value).append(next);
     }
 
     /** Writes the element unless the text is null. */
