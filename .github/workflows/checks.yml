@@ -9,6 +9,13 @@ concurrency:
   group: checks-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
+  workflows:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+      - run: go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.7
+
   checks:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

@@ -9,7 +9,31 @@ env:
   VERSION: ${{ github.ref_name }}
   ANVIL_RELEASES: ${{ github.server_url }}/${{ github.repository }}/releases
 jobs:
+  upgrade:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - name: Tools
+        run: sudo apt-get update && sudo apt-get install -y haproxy
+      - name: The data of all releases, and a rolling upgrade from the last one under load
+        run: |
+          # The first release is upgraded from itself.
+          git worktree add "$RUNNER_TEMP/previous" "$(git describe --tags --abbrev=0 --match 'v*' HEAD^ || echo HEAD)"
+          "$RUNNER_TEMP/previous/anvil" up --help
+          mvn -B -ntp -pl tests/cluster -am -Danvil.campaigns=true -Danvil.previous="$RUNNER_TEMP/previous" -Danvil.quick-build \
+            -Dspotless.check.skip -Djunit.jupiter.execution.parallel.enabled=false -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
+            -Dit.test='PreviousVersionsIT,RollingRestartIT#rollingRestart*' -Dfailsafe.failIfNoSpecifiedTests=false verify
+
   packages:
+    needs: upgrade
     strategy:
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
@@ -28,7 +52,7 @@ jobs:
       - name: Tools
         run: sudo apt-get update && sudo apt-get install -y debian-archive-keyring debootstrap gcc libisal-dev rpm
       - name: Packages and images
-        run: ./anvil package "${VERSION#v}"
+        run: ANVIL_IMAGES=ghcr.io/${GITHUB_REPOSITORY,,} ./anvil package "${VERSION#v}"
       - name: Install and start each package
         run: |
           sudo --preserve-env=JAVA_HOME,PATH mvn -B -ntp -pl tests/deploy -Danvil.packages=true -Danvil.quick-build \
@@ -60,13 +84,23 @@ jobs:
           registry: ghcr.io
           username: ${{ github.actor }}
           password: ${{ secrets.GITHUB_TOKEN }}
+      - if: vars.DOCKERHUB_USER != ''
+        uses: docker/login-action@v3
+        with:
+          username: ${{ vars.DOCKERHUB_USER }}
+          password: ${{ secrets.DOCKERHUB_TOKEN }}
       - name: One tag for both platforms, and a signature
+        env:
+          DOCKERHUB_USER: ${{ vars.DOCKERHUB_USER }}
         run: |
           prefix=ghcr.io/${GITHUB_REPOSITORY,,}
           version=${VERSION#v}
-          for image in "$prefix" "$prefix"/{gateway,metadata,storage-node,membership,gc-worker,console}-service; do
-            docker buildx imagetools create -t "$image:$version" -t "$image:latest" "$image:$version-x86_64" "$image:$version-aarch64"
-            cosign sign --yes "$image@$(docker buildx imagetools inspect "$image:$version" --format '{{.Manifest.Digest}}')"
+          for service in "" /{gateway,metadata,storage-node,membership,gc-worker,console}-service; do
+            # Docker Hub has no nested names.
+            for image in "$prefix$service" ${DOCKERHUB_USER:+"docker.io/$DOCKERHUB_USER/anvil${service/\//-}"}; do
+              docker buildx imagetools create -t "$image:$version" -t "$image:latest" "$prefix$service:$version"-{x86_64,aarch64}
+              cosign sign --yes "$image@$(docker buildx imagetools inspect "$image:$version" --format '{{.Manifest.Digest}}')"
+            done
           done
 
   publish:
@@ -74,6 +108,7 @@ jobs:
     runs-on: ubuntu-24.04
     permissions:
       contents: write
+      packages: write
       id-token: write
       attestations: write
     steps:
@@ -89,6 +124,12 @@ jobs:
       - uses: actions/attest-build-provenance@v2
         with:
           subject-path: release/*
+      - name: Chart
+        env:
+          TOKEN: ${{ secrets.GITHUB_TOKEN }}
+        run: |
+          helm registry login -u "$GITHUB_ACTOR" --password-stdin ghcr.io <<< "$TOKEN"
+          helm push release/anvil-chart-*.tgz "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
       - name: Release
         env:
           GH_TOKEN: ${{ github.token }}

@@ -4,8 +4,8 @@
 region: us-east-1
 
 image:
-  # ghcr.io/OWNER for the images of a release, which its packaged chart contains already. `localhost` for images that
-  # were built on the nodes.
+  # The host of the registry. The chart of a release contains that of its images. `localhost` for images that were
+  # built on the nodes.
   registry: ""
   repository: anvil
   tag: ""

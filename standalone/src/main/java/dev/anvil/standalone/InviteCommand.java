@@ -90,7 +90,8 @@ final class InviteCommand implements Callable<Integer> {
         output.show(
                 invitation,
                 () -> "On the other machine, run within " + validity.toMinutes() + " minutes:\n\n  "
-                        + invitation.command() + "\n");
+                        + invitation.command()
+                        + "\n\nFor a package or a container, see \"Joining a cluster\" in docs/operations/scaling.md.\n");
         return 0;
     }
 

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  */
 record UnusedFolder(Path root, Set<Path> existing) {
     static UnusedFolder require(DataFolder folder) throws IOException {
+        requireWritable(folder.root().toAbsolutePath());
         if (!Files.exists(folder.root())) {
             return new UnusedFolder(folder.root(), Set.of());
         }
@@ -31,6 +32,18 @@ record UnusedFolder(Path root, Set<Path> existing) {
                                 + "): give a new folder with --data DIR");
                     });
             return new UnusedFolder(folder.root(), existing);
+        }
+    }
+
+    /** Checked in advance, because the invitation has been used when the folder is written. */
+    private static void requireWritable(Path root) {
+        Path existing = root;
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        if (!Files.isWritable(existing)) {
+            throw new ClientFailure("this user cannot write to " + existing + ": create " + root
+                    + " for this user, or give another folder with --data DIR");
         }
     }
 

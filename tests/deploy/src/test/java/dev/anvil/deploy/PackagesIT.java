@@ -1,10 +1,14 @@
 package dev.anvil.deploy;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.marcnuri.helm.Helm;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,8 +28,7 @@ class PackagesIT {
 
     private final Path root = TARGET.resolve("packages-it");
 
-    @BeforeEach
-    void createSystem() throws IOException, InterruptedException {
+    private void createSystem() throws IOException, InterruptedException {
         if (!Files.exists(DEBIAN)) {
             Path unfinished = TARGET.resolve("debian-unfinished");
             Commands.run("rm", "-rf", unfinished.toString());
@@ -47,8 +50,9 @@ class PackagesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"archive.sh", "installer.sh", "deb.sh", "rpm.sh"})
+    @ValueSource(strings = {"archive.sh", "installer.sh", "deb.sh", "rpm.sh", "join.sh"})
     void packageCanBeInstalledAndUsed(String script) throws IOException, InterruptedException {
+        createSystem();
         String output = Commands.run(
                 SCRIPTS.resolve("boot").toString(),
                 root.toString(),
@@ -57,5 +61,21 @@ class PackagesIT {
         output.lines()
                 .filter(line -> line.matches(" +[0-9.]+ s {2}.*"))
                 .forEach(line -> System.out.println(script + line));
+    }
+
+    @Test
+    void packagedChartContainsTheAlertsAndDashboards() throws IOException {
+        try (FakeKubernetes _ = FakeKubernetes.start();
+ DirectoryStream<Path> charts = Files.newDirectoryStream(RELEASE, "anvil-chart-*.tgz")) {
+            assertThat(new Helm(charts.iterator().next())
+                            .template()
+                            .withName("anvil").withNamespace("s3")
+                            .withKubeVersion("1.31.0")
+                            .set("image.registry", "registry.example.com")
+                            .set("monitoring.rules.enabled", true)
+                            .set("monitoring.dashboards.enabled", true)
+                            .call())
+                    .contains("alert: AnvilServiceDown", "anvil-overview.json");
+        }
     }
 }

@@ -1,0 +1,104 @@
+package dev.anvil.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.SimpleFileServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code anvil setup} for a user without root and without a JDK 25, with downloads from this machine. */
+class SetupScriptTest {
+    /** Replaces what depends on this machine: its JDKs, its Maven and its packages. */
+    private static final String SCRIPT = """
+            set -euo pipefail
+            fail() { echo "failed: $*"; exit; }
+            find_jdk() { [ -e "$tools/jdk/release" ]; }
+            . "$1"
+            has_maven() { [ -e "$tools/maven/release" ]; }
+            is_root_possible() { false; }
+            maven=$SERVER/tool.tar.gz maven_sha512=$(sha512sum <"$2" | cut -d' ' -f1)
+            setup
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private HttpServer server;
+    private String address;
+    private Path archive;
+
+    @BeforeEach
+    void serve() throws IOException, InterruptedException {
+        Files.writeString(Files.createDirectory(folder.resolve("tool-1.0")).resolve("release"), "unpacked");
+        archive = folder.resolve("tool.tar.gz");
+        Commands.run("tar", "-czf", archive.toString(), "-C", folder.toString(), "tool-1.0");
+        server = SimpleFileServer.createFileServer(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                folder.toRealPath(),
+                SimpleFileServer.OutputLevel.NONE);
+        server.start();
+        address = "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    @Test
+    void downloadsAJdkAndMavenOnce() throws Exception {
+        publishJdk(Commands.run("sha256sum", archive.toString()).substring(0, 64));
+
+        assertThat(setup()).contains("The tools for the build are installed");
+        assertThat(folder.resolve("tools/jdk/release")).hasContent("unpacked");
+        assertThat(folder.resolve("tools/maven/release")).hasContent("unpacked");
+        assertThat(setup()).doesNotContain("Downloading");
+    }
+
+    @Test
+    void wrongChecksumInstallsNothing() throws Exception {
+        publishJdk("0".repeat(64));
+
+        assertThat(setup()).contains("failed: the checksum of");
+        assertThat(folder.resolve("tools")).isEmptyDirectory();
+    }
+
+    /** The response of Adoptium's API, with the fields whose names are similar to those that are needed. */
+    private void publishJdk(String checksum) throws IOException {
+        Files.writeString(
+                Files.createDirectories(folder.resolve("v3/assets/latest/25")).resolve("hotspot"),
+                """
+                [{"release_link": "https://example.com/release", "binary": {"package": {
+                  "checksum_link": "https://example.com/checksum",
+                  "checksum": "%s",
+                  "link": "%s/tool.tar.gz"}}}]""".formatted(checksum, address));
+    }
+
+    private String setup() throws IOException, InterruptedException {
+        return Commands.run(
+                Map.of(
+                        "tools",
+                        folder.resolve("tools").toString(),
+                        "ANVIL_COMMAND",
+                        "./anvil",
+                        "ANVIL_TEMURIN_API",
+                        address,
+                        "SERVER",
+                        address),
+                "bash",
+                "-c",
+                SCRIPT,
+                "anvil",
+                DeployFolder.root().resolve("setup.sh").toString(),
+                archive.toString());
+    }
+}
