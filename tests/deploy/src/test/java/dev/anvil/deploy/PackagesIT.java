@@ -66,10 +66,11 @@ class PackagesIT {
     @Test
     void packagedChartContainsTheAlertsAndDashboards() throws IOException {
         try (FakeKubernetes _ = FakeKubernetes.start();
- DirectoryStream<Path> charts = Files.newDirectoryStream(RELEASE, "anvil-chart-*.tgz")) {
+                DirectoryStream<Path> charts = Files.newDirectoryStream(RELEASE, "anvil-chart-*.tgz")) {
             assertThat(new Helm(charts.iterator().next())
                             .template()
-                            .withName("anvil").withNamespace("s3")
+                            .withName("anvil")
+                            .withNamespace("s3")
                             .withKubeVersion("1.31.0")
                             .set("image.registry", "registry.example.com")
                             .set("monitoring.rules.enabled", true)
