@@ -45,6 +45,8 @@ declare
     most_versions constant integer := 1000;
     marker object_version := find_version(p_bucket.bucket_id, p_key, null);
     last object_version;
+    former object_history;
+    hiding object_version;
 begin
     if since_of(marker) > p_after then
         select * into last from object_version
@@ -52,11 +54,19 @@ begin
         order by ordinal desc limit 1;
     end if;
     if last.key is null then
-        select (version).* into last from (
-            select version, until from object_history
+        select * into former from (
+            select * from object_history
             where bucket_id = p_bucket.bucket_id and key = p_key and until > p_after and not (version).delete_marker
             order by until desc limit case when p_bucket.versioning = 0 then 1 else most_versions end) as recent
         order by (version).ordinal desc, until desc limit 1;
+        last := former.version;
+        if found and p_bucket.versioning <> 0 then
+            -- A lifecycle rule removes a version long after the deletion of its key.
+            hiding := version_in(layers_of(p_bucket.bucket_id, former.until - interval '1 microsecond'), p_key);
+            if hiding.delete_marker and since_of(hiding) <= p_after then
+                return null;
+            end if;
+        end if;
     end if;
     if last.key is null and since_of(marker) > p_after then
         last := version_in(layers_of(p_bucket.base_id, p_bucket.base_at), p_key);
@@ -283,6 +293,7 @@ language plpgsql as $$
 declare
     staged object_version;
     present object_version;
+    versioning smallint;
 begin
     delete from object_version where bucket_id = p_bucket.change_id and key = p_key and latest returning * into staged;
     if not found then
@@ -303,10 +314,12 @@ begin
         update version_part set bucket_id = p_bucket.bucket_id
         where bucket_id = p_bucket.change_id and commit_id = staged.commit_id;
     end if;
+    -- Readers have seen the id of the version, so it stays also if versioning was suspended since.
+    versioning := case when staged.version_id <> null_version() then 1 else p_bucket.versioning end;
     staged.bucket_id := p_bucket.bucket_id;
     staged.version_id := null;
     staged.since := p_bucket.published;
-    perform place_version(p_bucket.versioning, present, staged, '{}', '{}', null);
+    perform place_version(versioning, present, staged, '{}', '{}', null);
 end $$;
 
 -- Like apply_staged_row for many keys, if they are new objects of one blob in a bucket without versioning and events,
@@ -416,6 +429,11 @@ begin
         if not exists (select from object_version where bucket_id = p_change and latest and key >= c.from_key) then
             c.state := 'DONE';
         end if;
+    elsif c.conflicts <> '{}' then
+        -- In a step of its own: a writer may wait for the blobs that the step with the conflict has locked.
+        perform lock_bucket_exclusively(c.bucket_id);
+        insert into discarded_bucket values (p_change);
+        c.state := 'CONFLICT';
     elsif c.from_key is not null then
         perform lock_bucket(c.bucket_id);
         c := stage_differences(c, p_limit);
@@ -434,13 +452,9 @@ begin
             where bucket_id = c.bucket_id;
             update bucket set merged_at = c.source_at where bucket_id = c.source_id and c.kind = 'MERGE';
             update bucket set expires = now() where bucket_id = c.source_id and c.kind = 'EXTRACT';
+        else
+            c.published := null;
         end if;
-    end if;
-    if c.conflicts <> '{}' then
-        perform lock_bucket_exclusively(c.bucket_id);
-        insert into discarded_bucket values (p_change);
-        c.state := 'CONFLICT';
-        c.published := null;
     end if;
     if c.state in ('DONE', 'CONFLICT') then
         update bucket set change_id = null, published = null where bucket_id = c.bucket_id;

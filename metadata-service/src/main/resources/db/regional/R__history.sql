@@ -232,16 +232,19 @@ begin
     return true;
 end $$;
 
--- Deletes up to p_limit rows of a key for good, the latest one last, and their clones in the branches of the bucket.
--- Returns how many of the rows of the bucket itself were objects.
+-- Deletes up to p_limit rows of a key for good, and their clones in the branches of the bucket. A delete marker is
+-- deleted after the objects that it hides, so no state shows one of them in between. Returns how many of the rows of
+-- the bucket itself were objects.
 create or replace function purge_object(
     p_bucket uuid, p_key text, p_limit integer, p_reclaim_delay interval, out objects integer, out more boolean
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
+    most_parts constant integer := 10000;
     b bucket;
     family uuid[] := '{}';
     level uuid[] := array[p_bucket];
     locked snapshot;
+    page object_version[];
     contents uuid[];
     member uuid;
     gone object_version[] := '{}';
@@ -277,21 +280,37 @@ begin
             'the snapshot "%s" contains the object and is locked until %s', locked.name,
             time_text(locked.locked_until)));
     end if;
-    contents := array(
-        (select content_id(version) from object_history where bucket_id = p_bucket and key = p_key limit p_limit)
-        union all
-        (select content_id(o) from object_version o
-        where bucket_id = p_bucket and key = p_key and not latest order by ordinal limit p_limit));
-    more := cardinality(contents) > 0;
-    if not more then
-        contents := array(
-            select content_id(o) from object_version o where bucket_id = p_bucket and key = p_key and latest);
+    page := array(
+        select version from object_history
+        where bucket_id = p_bucket and key = p_key and not (version).delete_marker limit p_limit);
+    if cardinality(page) = 0 then
+        page := array(
+            select o::object_version from object_version o
+            where bucket_id = p_bucket and key = p_key and not latest order by ordinal limit p_limit);
     end if;
+    more := cardinality(page) > 0;
+    if more then
+        p_limit := least(p_limit, (select most_parts / greatest(max(part_count), 1) from unnest(page)));
+        page := page[:p_limit];
+    else
+        page := array(select version from object_history where bucket_id = p_bucket and key = p_key limit p_limit);
+        more := cardinality(page) = p_limit;
+        -- The history may have expired since an undeletion staged one of its rows.
+        page := page || array(
+            select o::object_version from object_version o
+            where key = p_key and latest and bucket_id = any (p_bucket || array(
+                select change_id from bucket_change where change_id = b.change_id and source_id = p_bucket)));
+    end if;
+    contents := array(select content_id(listed) from unnest(page) as listed);
     foreach member in array family || array(
             select change_id from bucket where bucket_id = any (family) and change_id is not null) loop
         for h in
-            delete from object_history
-            where bucket_id = member and key = p_key and content_id(version) = any (contents) returning *
+            -- Each change of the tags has left a row. The next page finds those of the bucket itself that remain.
+            delete from object_history where ctid = any (array(
+                select ctid from object_history
+                where bucket_id = member and key = p_key and content_id(version) = any (contents)
+                limit case when member = p_bucket then p_limit end))
+            returning *
         loop
             gone := gone || h.version;
             insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes)

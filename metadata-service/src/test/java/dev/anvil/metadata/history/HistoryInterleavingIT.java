@@ -1,0 +1,127 @@
+package dev.anvil.metadata.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.ObjectKey;
+import dev.anvil.model.PointInTime;
+import dev.anvil.model.VersionId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** Operations that consist of several transactions, with other operations between those in a fixed order. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class HistoryInterleavingIT {
+    private final HistoryFixture history = new HistoryFixture();
+    private final RegionalCatalogue catalogue = history.catalogue;
+
+    @AfterAll
+    void close() {
+        history.close();
+    }
+
+    @Test
+    void aPurgeDoesNotRevealAVersionThatADeleteMarkerHidesInALockedSnapshot() {
+        BucketId bucket = history.bucket(Versioning.ENABLED);
+        catalogue.put(bucket, "key", 1);
+        catalogue.delete(bucket, "key");
+        PointInTime.SnapshotName name = new PointInTime.SnapshotName("locked");
+        history.snapshots.create(bucket, name, Instant.now().plus(Duration.ofDays(1)));
+        catalogue.delete(bucket, "key", catalogue.find(bucket, "key").version());
+
+        boolean more;
+        do {
+            more = purgePage(bucket, 1);
+            assertThat(history.sizes(bucket.at(name))).isEmpty();
+        } while (more);
+
+        assertThat(history.sizes(bucket)).isEmpty();
+        assertThat(historyRows(bucket)).isZero();
+    }
+
+    @Test
+    void aPageOfAPurgeIsBoundedIfTheTagsOfTheObjectChangedOften() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        history.putMultipart(bucket, "key", 1);
+        for (int change = 0; change < 5; change++) {
+            history.tag(bucket, "key", "v" + change);
+        }
+
+        assertThat(purgePage(bucket, 2)).isTrue();
+        assertThat(historyRows(bucket)).isEqualTo(3);
+
+        history.histories.purge(bucket, new ObjectKey("key"));
+        assertThat(historyRows(bucket)).isZero();
+    }
+
+    @Test
+    void aPurgedObjectDoesNotReturnWithAnUndeletionThatHadStagedIt() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        catalogue.put(bucket, "key", 1);
+        catalogue.delete(bucket, "key");
+        UUID change = history.changes.start(BucketChangeRequest.undelete(bucket, null, "", false), null);
+        history.changes.advance(change, 10, Duration.ZERO);
+        catalogue.expiry.dropWhile(bucket, () -> true);
+
+        history.histories.purge(bucket, new ObjectKey("key"));
+
+        assertThat(history.changes.await(bucket, change, Duration.ofMinutes(1)).isRunning())
+                .isFalse();
+        assertThat(history.sizes(bucket)).isEmpty();
+    }
+
+    @Test
+    void aPublishedRestoreKeepsAllVersionsIfVersioningIsSuspendedBeforeItIsApplied() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        catalogue.put(bucket, "key", 1);
+        BucketId snapshot = history.snapshot(bucket, "first");
+        catalogue.put(bucket, "key", 2);
+        VersionId replaced = catalogue.get(bucket, "key").version();
+        catalogue.buckets.setVersioning(bucket, Versioning.ENABLED);
+        UUID change = history.changes.start(BucketChangeRequest.restore(bucket, snapshot, "", false), null);
+        history.advanceWhile(BucketChange.State.PREPARING, bucket, change);
+        VersionId restored = catalogue.get(bucket, "key").version();
+
+        catalogue.buckets.setVersioning(bucket, Versioning.SUSPENDED);
+        history.advanceWhile(BucketChange.State.APPLYING, bucket, change);
+
+        assertThat(catalogue.get(bucket, "key", replaced).size()).isEqualTo(2);
+        assertThat(catalogue.get(bucket, "key", restored).size()).isEqualTo(1);
+    }
+
+    @Test
+    void anUndeletionIgnoresKeysThatWereDeletedEarlierAndWhoseVersionsExpiredSince() {
+        BucketId bucket = history.bucket(Versioning.ENABLED);
+        catalogue.put(bucket, "old", 1);
+        VersionId old = catalogue.get(bucket, "old").version();
+        catalogue.delete(bucket, "old");
+        catalogue.put(bucket, "recent", 2);
+        VersionId recent = catalogue.get(bucket, "recent").version();
+        PointInTime after = history.now(bucket).at();
+        catalogue.delete(bucket, "old", old);
+        catalogue.delete(bucket, "recent");
+        catalogue.delete(bucket, "recent", recent);
+
+        history.run(BucketChangeRequest.undelete(bucket, after, "", false));
+
+        assertThat(history.sizes(bucket)).isEqualTo(Map.of("recent", 2L));
+    }
+
+    private boolean purgePage(BucketId bucket, int rows) {
+        return catalogue.database.statement(jdbc -> jdbc.sql("select more from purge_object(?, 'key', ?, '30 seconds')")
+                .params(bucket.value(), rows)
+                .query(Boolean.class)
+                .single());
+    }
+
+    private long historyRows(BucketId bucket) {
+        return history.count("select count(*) from object_history where bucket_id = '" + bucket.value() + "'");
+    }
+}
