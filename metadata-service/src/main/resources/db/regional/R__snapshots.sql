@@ -62,8 +62,8 @@ begin
     delete from snapshot where bucket_id = p_bucket and name = p_name;
 end $$;
 
--- Deletes expired snapshots, and creates one for all schedules of a bucket that are due. Returns false if none was due.
-create or replace function create_scheduled_snapshot() returns boolean
+-- Deletes expired snapshots, and creates one for all schedules of a bucket that are due. `refusal` is set if that failed.
+create or replace function follow_snapshot_schedules(out was_due boolean, out refusal text)
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
     scheduled uuid;
@@ -73,8 +73,9 @@ begin
     delete from snapshot s where s.ctid = any (array(
         select e.ctid from snapshot e where e.expires <= now() limit 1000 for update skip locked));
     select bucket_id into scheduled from snapshot_schedule where due <= now() order by due limit 1;
-    if not found then
-        return false;
+    was_due := found;
+    if not was_due then
+        return;
     end if;
     perform lock_bucket_exclusively(scheduled);
     with taken as (
@@ -87,10 +88,9 @@ begin
                 scheduled, to_char(now() at time zone 'UTC', '"auto-"YYYYMMDD-HH24MISS'), locked_until, expires);
         exception when sqlstate 'AN002' then
             -- Earlier schedules have left too many snapshots. Those of other buckets must not wait for this one.
-            raise warning 'no snapshot of the bucket % was created: %', scheduled, sqlerrm;
+            refusal := format('the scheduled snapshot of the bucket %s was not created: %s', scheduled, sqlerrm);
         end;
     end if;
-    return true;
 end $$;
 
 -- A bucket that nothing refers to, for objects that are to become visible together.

@@ -33,6 +33,9 @@ final class SettingAdministration {
                         + String.join(
                                 ", ",
                                 types.stream().map(SettingType::usage).sorted().toList())));
+        if (setting.getFieldsMap().containsValue(HIDDEN)) {
+            throw ServiceFailure.invalid("a field has the value " + HIDDEN + " of a listing: give the secret itself");
+        }
         var _ = IllegalArgumentExceptionTranslator.read(stored(setting), type::parse);
         Setting result = backends.settings()
                 .putSetting(PutSettingRequest.newBuilder()

@@ -25,6 +25,7 @@ public final class StoredSettings {
     private final SettingSource source;
     private final LoadingCache<String, List<StoredSetting>> cache;
     private volatile @Nullable List<StoredSetting> lastKnown;
+    private volatile boolean reading;
 
     public StoredSettings(SettingSource source, Ticker ticker) {
         this.source = source;
@@ -32,7 +33,14 @@ public final class StoredSettings {
                 Caffeine.newBuilder().expireAfterWrite(MAX_AGE).ticker(ticker).build(_ -> read());
     }
 
+    /** Only one caller waits for the catalogue, which may hang. The others use the last known settings meanwhile. */
+    private List<StoredSetting> current() {
+        List<StoredSetting> known = lastKnown;
+        return reading && known != null ? known : cache.get(ALL);
+    }
+
     private List<StoredSetting> read() {
+        reading = true;
         try {
             List<StoredSetting> current = source.readAll();
             lastKnown = current;
@@ -43,6 +51,8 @@ public final class StoredSettings {
                 throw e;
             }
             return known;
+        } finally {
+            reading = false;
         }
     }
 
@@ -67,7 +77,7 @@ public final class StoredSettings {
 
         @Override
         public List<T> get() {
-            return parse(cache.get(ALL).stream()
+            return parse(current().stream()
                     .filter(setting -> setting.type().equals(type.name()))
                     .toList());
         }

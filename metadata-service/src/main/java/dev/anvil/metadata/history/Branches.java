@@ -8,6 +8,7 @@ import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.bucket.RegionalBuckets;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.tenant.QuotaChange;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Creates and deletes branches, which are buckets that begin with the state of another one, and staging buckets, which
@@ -67,11 +69,17 @@ public final class Branches {
     private final RegionalDatabase database;
     private final RegionalBuckets regionalBuckets;
     private final Buckets buckets;
+    private final TransactionTemplate globalTransactions;
 
-    public Branches(RegionalDatabase database, RegionalBuckets regionalBuckets, Buckets buckets) {
+    public Branches(
+            RegionalDatabase database,
+            RegionalBuckets regionalBuckets,
+            Buckets buckets,
+            @Global TransactionTemplate globalTransactions) {
         this.database = database;
         this.regionalBuckets = regionalBuckets;
         this.buckets = buckets;
+        this.globalTransactions = globalTransactions;
     }
 
     /** Of the settings of the base, the branch gets only the default encryption. */
@@ -80,6 +88,16 @@ public final class Branches {
         if (lifetime != null && (!lifetime.isPositive() || lifetime.compareTo(HistorySettings.MAX_RETENTION) > 0)) {
             throw ServiceFailure.invalid("a branch must expire within the next 10 years, or never");
         }
+        if (quota != null && quota < 0) {
+            throw ServiceFailure.invalid("the quota of a branch cannot be negative: " + quota);
+        }
+        // The name appears only with the quota and the real expiry, so nothing is written to a branch without them.
+        BucketId branch = globalTransactions.execute(_ -> createBucket(base, at, name, lifetime, quota));
+        return describe(branch).orElseThrow(RefusalReason.NO_SUCH_BUCKET::failure);
+    }
+
+    private BucketId createBucket(
+            Bucket base, @Nullable PointInTime at, BucketName name, @Nullable Duration lifetime, @Nullable Long quota) {
         Map<BucketSetting, String> settings = new EnumMap<>(BucketSetting.class);
         settings.put(BucketSetting.OWNERSHIP, WITHOUT_ACLS);
         base.setting(BucketSetting.ENCRYPTION).ifPresent(document -> settings.put(BucketSetting.ENCRYPTION, document));
@@ -99,7 +117,7 @@ public final class Branches {
                         .param(SqlValues.interval(lifetime))
                         .param(branch.id().value())
                         .update());
-        return describe(branch.id()).orElseThrow(RefusalReason.NO_SUCH_BUCKET::failure);
+        return branch.id();
     }
 
     /** Returns empty if the bucket is not a branch. */

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -44,7 +43,9 @@ public final class BucketChanges {
     private final Duration reclaimDelay;
 
     /** Callers of this process take turns, so that many of them occupy only a few connections to the database. */
-    private final Semaphore turns = new Semaphore(2, true);
+    private final Semaphore steps = new Semaphore(2, true);
+
+    private final Semaphore previews = new Semaphore(2, true);
 
     public BucketChanges(RegionalDatabase database, ShardAgeSettings settings) {
         this.database = database;
@@ -69,21 +70,23 @@ public final class BucketChanges {
     }
 
     private DifferencePage previewStep(BucketChangeRequest request, String from) {
-        return inTurn(jdbc -> jdbc.sql("select * from preview_change(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
-                .params(request.parameters())
-                .param(SqlValues.pointInTime(request.target().at()))
-                .params(from, KEYS_PER_STEP)
-                .query(rows -> {
-                    List<DifferencePage.Difference> found = new ArrayList<>();
-                    while (rows.next() && rows.getString("kind") != null) {
-                        found.add(new DifferencePage.Difference(
-                                rows.getString("key"),
-                                DifferencePage.Kind.valueOf(rows.getString("kind")),
-                                rows.getLong("size"),
-                                rows.getBoolean("conflict")));
-                    }
-                    return new DifferencePage(found, rows.getString("key"));
-                }));
+        return inTurn(
+                previews,
+                jdbc -> jdbc.sql("select * from preview_change(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
+                        .params(request.parameters())
+                        .param(SqlValues.pointInTime(request.target().at()))
+                        .params(from, KEYS_PER_STEP)
+                        .query(rows -> {
+                            List<DifferencePage.Difference> found = new ArrayList<>();
+                            while (rows.next() && rows.getString("kind") != null) {
+                                found.add(new DifferencePage.Difference(
+                                        rows.getString("key"),
+                                        DifferencePage.Kind.valueOf(rows.getString("kind")),
+                                        rows.getLong("size"),
+                                        rows.getBoolean("conflict")));
+                            }
+                            return new DifferencePage(found, rows.getString("key"));
+                        }));
     }
 
     /**
@@ -94,8 +97,9 @@ public final class BucketChanges {
     public UUID start(BucketChangeRequest request, @Nullable Retention retention) {
         TimeLimit limit = TimeLimit.of(WAIT_FOR_OTHER_CHANGE);
         do {
-            Optional<UUID> started =
-                    inTurn(jdbc -> jdbc.sql("select start_change(?, ?, ?, ?, ?, ?, ?, ?::smallint, ?::timestamptz)")
+            Optional<UUID> started = inTurn(
+                    steps,
+                    jdbc -> jdbc.sql("select start_change(?, ?, ?, ?, ?, ?, ?, ?::smallint, ?::timestamptz)")
                             .params(request.parameters())
                             .param(retention == null ? null : VersionProtectionCodec.number(retention.mode()))
                             .param(retention == null ? null : SqlValues.timestamp(retention.until()))
@@ -164,24 +168,34 @@ public final class BucketChanges {
         }
     }
 
-    /** Executes one step. Returns false if the change has ended, pauses, or is continued by another process. */
+    /** Executes one step. Returns false if the change has ended, pauses, or has to wait for other steps. */
     boolean advance(UUID change, int keys, Duration time) {
-        return inTurn(jdbc -> jdbc.sql("select advance_change(?, ?, ?::interval, ?::interval)")
-                .params(change, keys, SqlValues.interval(time), SqlValues.interval(reclaimDelay))
-                .query(Boolean.class)
-                .single());
+        return awaitTurn(steps, STEP.multipliedBy(4))
+                && executeAndRelease(
+                        steps,
+                        jdbc -> jdbc.sql("select advance_change(?, ?, ?::interval, ?::interval)")
+                                .params(change, keys, SqlValues.interval(time), SqlValues.interval(reclaimDelay))
+                                .query(Boolean.class)
+                                .single());
     }
 
-    private <T> T inTurn(Function<JdbcClient, T> statement) {
+    private <T> T inTurn(Semaphore turns, Function<JdbcClient, T> statement) {
+        if (!awaitTurn(turns, WAIT_FOR_OTHER_CHANGE)) {
+            throw RefusalReason.CONFLICT.failure("too many restores, merges and comparisons are running: try again");
+        }
+        return executeAndRelease(turns, statement);
+    }
+
+    private static boolean awaitTurn(Semaphore turns, Duration time) {
         try {
-            if (!turns.tryAcquire(WAIT_FOR_OTHER_CHANGE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw RefusalReason.CONFLICT.failure(
-                        "too many restores, merges and comparisons are running: try again");
-            }
+            return turns.tryAcquire(time.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new CancellationException("interrupted while waiting for other restores and merges");
+            return false;
         }
+    }
+
+    private <T> T executeAndRelease(Semaphore turns, Function<JdbcClient, T> statement) {
         try {
             return database.statement(statement);
         } finally {

@@ -94,11 +94,14 @@ public final class BucketHistories {
                 row.getLong("removed"));
     }
 
-    /** Sets how long the bucket keeps its history. Null is the default of the installation. */
-    public void setRetention(BucketId bucket, @Nullable Duration retention) {
+    public static void requireValidRetention(@Nullable Duration retention) {
         if (retention != null && (retention.isNegative() || retention.compareTo(HistorySettings.MAX_RETENTION) > 0)) {
             throw ServiceFailure.invalid("the retention of the history must be between 0 and 10 years");
         }
+    }
+
+    /** Sets how long the bucket keeps its history. Null is the default of the installation. */
+    public void setRetention(BucketId bucket, @Nullable Duration retention) {
         int _ = database.statement(
                 jdbc -> jdbc.sql("update bucket set history_retention = ?::interval where bucket_id = ? and not closed")
                         .param(SqlValues.interval(retention))

@@ -18,12 +18,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /** Snapshots and their schedules. A snapshot is a name for a time of a bucket. */
 @Component
 @ConditionalOnRegionalDatabase
 public final class BucketSnapshots {
+    private static final Logger LOG = LoggerFactory.getLogger(BucketSnapshots.class);
+
     /** Clients cannot use these names, so they cannot take the name of the next scheduled snapshot. */
     private static final String SCHEDULED_PREFIX = "auto-";
 
@@ -146,8 +150,14 @@ public final class BucketSnapshots {
 
     /** Deletes expired snapshots, and creates one that is due. Returns false if none was due. */
     boolean followSchedules() {
-        return database.statement(jdbc -> jdbc.sql("select create_scheduled_snapshot()")
-                .query(Boolean.class)
+        return database.statement(jdbc -> jdbc.sql("select * from follow_snapshot_schedules()")
+                .query((row, _) -> {
+                    String refusal = row.getString("refusal");
+                    if (refusal != null) {
+                        LOG.error("A schedule of snapshots is not followed: {}", refusal);
+                    }
+                    return row.getBoolean("was_due");
+                })
                 .single());
     }
 

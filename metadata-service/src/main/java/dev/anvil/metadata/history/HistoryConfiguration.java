@@ -24,9 +24,10 @@ class HistoryConfiguration {
     @Bean
     BackgroundTask expiryOfHistory(HistoryExpiry expiry, DatabaseSpace space, HistorySettings settings) {
         return whileWorkRemains("history-expiry", settings, () -> {
-            // Rows of the history take space in the database as well.
-            boolean more = space.isFull() && !expiry.dropOldest(Long.MAX_VALUE).exhausted();
-            more |= expiry.deleteDiscardedRows();
+            if (space.isFull()) {
+                expiry.makeRoomForDeletions();
+            }
+            boolean more = expiry.deleteDiscardedRows();
             return expiry.expire() || more;
         });
     }

@@ -15,12 +15,15 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /** Deletes history: when its retention ends, or earlier, the oldest first, when space is needed. */
 @Component
 @ConditionalOnRegionalDatabase
 public final class HistoryExpiry {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryExpiry.class);
     private static final int ROWS_PER_STEP = 1_000;
     private static final int BUCKETS_PER_PAGE = 1_000;
 
@@ -47,6 +50,7 @@ public final class HistoryExpiry {
     private final Duration defaultRetention;
     private final Duration reclaimDelay;
     private UUID lastBucket = START;
+    private Instant lastAddition = Instant.EPOCH;
 
     public HistoryExpiry(RegionalDatabase database, HistorySettings settings, ShardAgeSettings shardAges) {
         this.database = database;
@@ -98,10 +102,33 @@ public final class HistoryExpiry {
 
     /** Deletes the oldest history of all buckets until blobs of this size are unused, for some seconds at most. */
     public Dropped dropOldest(long bytes) {
+        return dropOldest(bytes, Long.MAX_VALUE);
+    }
+
+    /**
+     * Deletes as many of the oldest rows as clients have added since the last call, so that deletions do not fill a
+     * database that is nearly full. Deleting more would give no space back to the file system.
+     */
+    void makeRoomForDeletions() {
+        record Added(long rows, @Nullable Instant until) {}
+        Added added = database.statement(jdbc -> jdbc.sql(
+                        "select sum(removed), max(changed) as until from usage_delta where changed > ?::timestamptz")
+                .param(SqlValues.timestamp(lastAddition))
+                .query((row, _) -> new Added(row.getLong(1), SqlValues.instantOrNull(row, "until")))
+                .single());
+        lastAddition = Objects.requireNonNullElse(added.until(), lastAddition);
+        if (added.rows() > 0) {
+            LOG.warn("The database is nearly full, so the oldest history is deleted early: {} rows", added.rows());
+            var _ = dropOldest(Long.MAX_VALUE, added.rows());
+        }
+    }
+
+    private Dropped dropOldest(long bytes, long maxRows) {
+        long remainingRows = maxRows;
         TimeLimit limit = TimeLimit.of(DROP_TIME);
         long freed = 0;
         int rows = FIRST_STEP;
-        while (freed < bytes && !limit.isReached()) {
+        while (freed < bytes && remainingRows > 0 && !limit.isReached()) {
             List<BucketWithHistory> oldest = oldestBuckets();
             if (oldest.isEmpty()) {
                 return new Dropped(freed, true);
@@ -110,7 +137,9 @@ public final class HistoryExpiry {
             int count = (oldest.size() + 1) / 2;
             Instant horizon = count < oldest.size() ? oldest.get(count).oldest() : null;
             for (int i = 0; i < count && freed < bytes && !limit.isReached(); i++) {
-                freed += step(oldest.get(i).id(), horizon, rows).freedBytes();
+                Step step = step(oldest.get(i).id(), horizon, (int) Math.min(rows, remainingRows));
+                freed += step.freedBytes();
+                remainingRows -= step.rows();
             }
             rows = Math.min(2 * rows, ROWS_PER_STEP);
         }

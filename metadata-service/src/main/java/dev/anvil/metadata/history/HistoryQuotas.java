@@ -7,8 +7,11 @@ import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.metadata.usage.GlobalUsageReader;
 import dev.anvil.metadata.usage.ReportedUsageRows;
+import dev.anvil.model.BucketId;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RegionName;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
@@ -43,7 +46,10 @@ public final class HistoryQuotas {
     }
 
     public void enforce() {
-        for (Bucket bucket : buckets.find(reported.withHistoryOverQuota(region, BUCKETS_PER_ROUND))) {
+        List<BucketId> order = reported.withHistoryOverQuota(region, BUCKETS_PER_ROUND);
+        List<Bucket> exceeding = new ArrayList<>(buckets.find(order));
+        exceeding.sort(Comparator.comparing(bucket -> order.indexOf(bucket.id())));
+        for (Bucket bucket : exceeding) {
             expiry.dropWhile(
                     bucket.id(),
                     () -> exceeds(bucket.quotas().own(), () -> usage.of(List.of(bucket)))

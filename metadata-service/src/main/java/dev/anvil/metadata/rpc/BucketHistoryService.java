@@ -113,6 +113,8 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
     @Override
     public void putHistorySettings(PutHistorySettingsRequest request, StreamObserver<History> observer) {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+        Duration retention = request.hasRetention() ? HistoryProtoConverter.duration(request.getRetention()) : null;
+        BucketHistories.requireValidRetention(retention);
         if (request.hasSchedules()) {
             List<BucketSnapshots.Schedule> schedules = request.getSchedules().getSchedulesList().stream()
                     .map(schedule -> read(schedule, HistoryProtoConverter::schedule))
@@ -124,7 +126,6 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
                     () -> snapshots.setSchedules(bucket.id(), schedules));
         }
         if (request.hasRetention() || request.getDefaultRetention()) {
-            Duration retention = request.hasRetention() ? HistoryProtoConverter.duration(request.getRetention()) : null;
             String detail = retention == null ? "default" : retention.toSeconds() + " s";
             record("history.retention", bucket, detail, () -> histories.setRetention(bucket.id(), retention));
         }

@@ -14,11 +14,15 @@ import dev.anvil.metadata.v1.SettingCatalogueGrpc;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.springframework.stereotype.Component;
 
 @Component
 @ConditionalOnGlobalDatabase
 final class SettingCatalogueService extends SettingCatalogueGrpc.SettingCatalogueImplBase {
+    /** The audit log gets only the scheme and the host of an address, because the rest may contain a token. */
+    private static final Pattern ADDRESS = Pattern.compile("^(\\w+://)(?:[^/?#]*@)?([^/?#]*).*");
+
     private final Settings settings;
     private final AuditLog audit;
 
@@ -33,6 +37,7 @@ final class SettingCatalogueService extends SettingCatalogueGrpc.SettingCatalogu
         String name = PostgresTextValidator.of("the name", setting.getName());
         Map<String, String> recorded = new TreeMap<>(setting.getFieldsMap());
         recorded.keySet().removeAll(request.getSecretFieldsList());
+        recorded.replaceAll((_, value) -> ADDRESS.matcher(value).replaceFirst("$1$2"));
         String detail = PostgresTextValidator.of("a field", recorded.toString());
         UnaryResponseSender.send(observer, audit.change("setting.put", name, detail, () -> {
             settings.put(name, setting.getFieldsMap());

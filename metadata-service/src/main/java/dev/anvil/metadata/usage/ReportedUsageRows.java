@@ -60,16 +60,19 @@ public final class ReportedUsageRows {
                 .list());
     }
 
-    /** Returns some buckets of a region whose history could be shorter, and exceeds their quota or their tenant's. */
+    /**
+     * Returns the buckets of a region whose history could be shorter, and exceeds their quota or their tenant's. That
+     * with the largest history is first, so that it does not displace the history of others.
+     */
     public List<BucketId> withHistoryOverQuota(RegionName region, int limit) {
         return sequentialScans.read(jdbc -> jdbc.sql("""
                         select bucket_id from (
-                            select bucket_id, b.region, u.history_bytes > u.snapshot_bytes as droppable,
+                            select bucket_id, b.region, u.history_bytes - u.snapshot_bytes as droppable,
                                 total > b.quota_bytes or sum(total) over (partition by tenant_id) > t.quota_bytes as exceeds
                             from reported_usage u join bucket b using (bucket_id) join tenant t using (tenant_id)
                                 cross join lateral (select u.bytes + u.pending_bytes + u.history_bytes as total) s
                             where b.quota_bytes is not null or t.quota_bytes is not null) as limited
-                        where region = ? and droppable and exceeds order by random() limit ?""")
+                        where region = ? and droppable > 0 and exceeds order by droppable desc limit ?""")
                 .params(region.value(), limit)
                 .query((row, _) -> new BucketId(row.getObject(1, UUID.class)))
                 .list());

@@ -200,6 +200,14 @@ class HistoryIT {
                             .query(String.class)
                             .list())
                     .containsExactlyInAnyOrder("k3", "k4", "k5");
+
+            alone.catalogue.usage.aggregate();
+            alone.catalogue.expiry.makeRoomForDeletions();
+            alone.catalogue.put(buckets.getFirst(), "k6", 100);
+            alone.catalogue.delete(buckets.getFirst(), "k6");
+            alone.catalogue.expiry.makeRoomForDeletions();
+            alone.catalogue.expiry.makeRoomForDeletions();
+
             assertThat(alone.catalogue.expiry.dropOldest(1_000)).isEqualTo(new HistoryExpiry.Dropped(300, true));
         }
     }
