@@ -89,6 +89,8 @@ final class AdminBucketCommands {
                 + "\nholds     " + usage.objects() + " objects, " + usage.versions() + " versions, "
                 + new HumanReadableBytes(usage.bytes()) + ", incomplete uploads of "
                 + new HumanReadableBytes(usage.pendingBytes())
+                + "\nhistory   " + new HumanReadableBytes(usage.historyBytes())
+                + ", of which snapshots and branches keep " + new HumanReadableBytes(usage.snapshotBytes())
                 + "\ncreated   " + bucket.created()
                 + "\nsettings  "
                 + (bucket.settings().isEmpty()

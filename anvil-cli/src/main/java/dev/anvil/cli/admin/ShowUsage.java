@@ -32,13 +32,14 @@ final class ShowUsage implements Callable<Integer> {
     @Override
     public Integer call() {
         return admin.run(this::lines, lines -> {
-            Table table = new Table("NAME", "OBJECTS", "VERSIONS", "SIZE", "INCOMPLETE UPLOADS", "QUOTA");
+            Table table = new Table("NAME", "OBJECTS", "VERSIONS", "SIZE", "INCOMPLETE UPLOADS", "HISTORY", "QUOTA");
             lines.forEach(line -> table.row(
                     line.name(),
                     line.usage().objects(),
                     line.usage().versions(),
                     new HumanReadableBytes(line.usage().bytes()),
                     new HumanReadableBytes(line.usage().pendingBytes()),
+                    new HumanReadableBytes(line.usage().historyBytes()),
                     line.quota()));
             return lines.isEmpty() ? "no buckets" : table.render();
         });

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Opens bodies without declared digests, which come from a copy or an authenticated gRPC call, and computes their
@@ -15,10 +16,19 @@ public final class DigestingBodyStreamFactory {
     private DigestingBodyStreamFactory() {}
 
     public static BodyStream open(InputStream bytes, Set<Checksum.Algorithm> computed, BlockPool pool) {
+        return open(bytes, computed, digests -> new ParallelDigests(pool, digests));
+    }
+
+    /** Needs no blocks of memory. */
+    public static BodyStream openOnCallingThread(InputStream bytes, Set<Checksum.Algorithm> computed) {
+        return open(bytes, computed, DigestPipeline::inline);
+    }
+
+    private static BodyStream open(
+            InputStream bytes, Set<Checksum.Algorithm> computed, Function<List<Digest>, DigestPipeline> pipeline) {
         DeclaredDigests none =
                 new DeclaredDigests(OptionalLong.empty(), new PayloadVerification.Unsigned(), null, null);
         RequiredBodyDigests digests = new RequiredBodyDigests(none, computed);
-        List<Digest> all = digests.all();
-        return new VerifiedStream(bytes, none, digests, new ParallelDigests(pool, all));
+        return new VerifiedStream(bytes, none, digests, pipeline.apply(digests.all()));
     }
 }

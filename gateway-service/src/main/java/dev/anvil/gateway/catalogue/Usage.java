@@ -1,4 +1,19 @@
 package dev.anvil.gateway.catalogue;
 
-/** The usage of a bucket or tenant: all versions, and the parts of incomplete uploads. */
-public record Usage(long objects, long bytes) {}
+/**
+ * The usage of a bucket or tenant.
+ *
+ * @param bytes all versions, and the parts of incomplete uploads
+ * @param historyBytes the deleted and overwritten objects that are still kept
+ * @param snapshotBytes the part of the history that only snapshots and branches keep
+ */
+public record Usage(long objects, long bytes, long historyBytes, long snapshotBytes) {
+    public Usage(long objects, long bytes) {
+        this(objects, bytes, 0, 0);
+    }
+
+    /** Other history does not count, because it is deleted when its space is needed. */
+    public long bytesForQuota() {
+        return bytes + snapshotBytes;
+    }
+}

@@ -5,14 +5,19 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.Authorizer;
+import dev.anvil.gateway.auth.HistoryAccess;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.s3.BucketLookup;
+import dev.anvil.gateway.s3.PastBucket;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.PointInTime;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.util.List;
+import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
 /** Looks up the bucket of a call and authorizes the caller. */
@@ -62,7 +67,12 @@ final class AuthorizingBucketLookup {
     private Target authorizeObject(
             ApiCaller caller, RequiredPermission requirement, String bucketName, String objectKey) {
         ObjectKey key = read(objectKey, ObjectKey::new);
-        Bucket bucket = find(bucketName);
+        Bucket bucket = requirement.action() == AppPolicyAction.OBJECT_READ
+                ? findToRead(
+                        caller,
+                        bucketName,
+                        present -> HistoryAccess.toReadPast(present, new Resource.OfObject(present, key)))
+                : find(bucketName);
         caller.require(authorizer, requirement, new Resource.OfObject(bucket, key));
         requireLocalRegion(bucket);
         return new Target(bucket, key);
@@ -76,7 +86,7 @@ final class AuthorizingBucketLookup {
     }
 
     Bucket authorizePrefix(ApiCaller caller, AppPolicyAction action, String bucketName, String prefix) {
-        Bucket bucket = find(bucketName);
+        Bucket bucket = findToRead(caller, bucketName, present -> HistoryAccess.toListPast(present, prefix));
         caller.require(authorizer, action, new Resource.OfPrefix(bucket, prefix));
         requireLocalRegion(bucket);
         return bucket;
@@ -112,7 +122,22 @@ final class AuthorizingBucketLookup {
         }
     }
 
+    /** Also finds a bucket as it was at a point in time, which needs further permissions. */
+    private Bucket findToRead(ApiCaller caller, String name, Function<Bucket, List<HistoryAccess>> forThePast) {
+        PastBucket past = PastBucket.of(read(name, BucketName::new)).orElse(null);
+        if (past == null) {
+            return find(name);
+        }
+        Bucket present = find(past.name().value());
+        caller.require(authorizer, forThePast.apply(present));
+        return past.viewOf(present);
+    }
+
     private Bucket find(String name) {
+        if (name.contains(PointInTime.SEPARATOR)) {
+            throw RefusalReason.METHOD_NOT_ALLOWED.failure(
+                    "'" + name + "' is a bucket at a point in time, whose objects can only be listed and read");
+        }
         return buckets.find(read(name, BucketName::new))
                 .orElseThrow(() -> RefusalReason.NO_SUCH_BUCKET.failure("unknown bucket '" + name + "'"));
     }

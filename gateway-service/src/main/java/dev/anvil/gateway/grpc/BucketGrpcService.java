@@ -141,6 +141,8 @@ final class BucketGrpcService extends BucketServiceImplBase {
         return DescribeBucketResponse.newBuilder()
                 .setObjects(used.objects())
                 .setBytes(used.bytes())
+                .setHistoryBytes(used.historyBytes())
+                .setSnapshotBytes(used.snapshotBytes())
                 .setPublic(authorizer.accessControlOf(bucket).isPublic())
                 .addAllAllowedActions(Arrays.stream(AppPolicyAction.values())
                         .filter(action -> action == AppPolicyAction.OBJECT_LIST

@@ -107,7 +107,7 @@ final class HistoryMethods {
 
         /** Sets the tenant. Removes the fields of later releases, whose effect would not be authorized. */
         @SuppressWarnings("unchecked") // The builder of a message builds messages of the same type.
-        A call(ApiCaller caller, Q request) {
+        A call(ApiCaller caller, Message request) {
             return function.apply(caller, (Q) request.toBuilder()
                     .setUnknownFields(UnknownFieldSet.getDefaultInstance())
                     .setField(

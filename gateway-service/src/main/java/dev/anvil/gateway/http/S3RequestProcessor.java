@@ -11,6 +11,7 @@ import dev.anvil.gateway.region.ForwardedOrigin;
 import dev.anvil.gateway.s3.BucketLookup;
 import dev.anvil.gateway.s3.Dispatcher;
 import dev.anvil.gateway.s3.OperationRouter;
+import dev.anvil.gateway.s3.PastBucket;
 import dev.anvil.gateway.s3.RequestTarget;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3RequestContext;
@@ -145,7 +146,7 @@ final class S3RequestProcessor {
         if (!error.details().containsKey(CredentialScopeCheck.REGION_ELEMENT) || !BucketName.isValid(bucket)) {
             throw error;
         }
-        return buckets.find(new BucketName(bucket))
+        return buckets.find(PastBucket.presentName(new BucketName(bucket)))
                 .map(Bucket::region)
                 .filter(region -> !region.equals(incoming.origin().region()))
                 .orElseThrow(() -> error);

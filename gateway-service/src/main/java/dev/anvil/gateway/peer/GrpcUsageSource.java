@@ -37,6 +37,10 @@ final class GrpcUsageSource implements UsageSource {
     }
 
     private static Usage usage(dev.anvil.metadata.v1.Usage usage) {
-        return new Usage(usage.getObjects(), usage.getBytes() + usage.getPendingBytes());
+        return new Usage(
+                usage.getObjects(),
+                usage.getBytes() + usage.getPendingBytes(),
+                usage.getHistoryBytes(),
+                usage.getSnapshotBytes());
     }
 }

@@ -74,7 +74,7 @@ public final class QuotaGuard {
         }
         usage.add(quota, objects, bytes).ifPresent(reason -> {
             throw RefusalReason.QUOTA_EXCEEDED.failure(owner + " would exceed its quota of " + reason
-                    + ": delete objects, or ask an administrator for a larger quota");
+                    + ": delete objects or snapshots, or ask an administrator for a larger quota");
         });
     }
 
@@ -85,7 +85,7 @@ public final class QuotaGuard {
 
         EstimatedUsage(Usage usage) {
             this.objects = usage.objects();
-            this.bytes = usage.bytes();
+            this.bytes = usage.bytesForQuota();
         }
 
         /** Adds the upload to the usage, or returns a description of the quota that it would exceed. */

@@ -9,6 +9,7 @@ import dev.anvil.gateway.auth.AuthorizationRequest;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.BucketAccessControl;
 import dev.anvil.gateway.auth.Caller;
+import dev.anvil.gateway.auth.HistoryAccess;
 import dev.anvil.gateway.auth.ObjectLookupState;
 import dev.anvil.gateway.auth.RequiredAclPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
@@ -18,6 +19,7 @@ import dev.anvil.policy.CachedConditionKeys;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.TimeSlice;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -69,6 +71,13 @@ public final class AccessCheck {
                 }
                 case PREFIX -> refuseIfDenied(authorizationRequest(context, action, prefixOf(request)));
                 case EACH_KEY -> requireAllowedForSomeKey(request, action);
+                case BY_METHOD -> {
+                    Caller.App app = context.app();
+                    if (request instanceof S3Request.OfBucket target
+                            && !Authorizer.isBucketOwner(app, target.bucket())) {
+                        throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
+                    }
+                }
                 case IN_FORM -> {
                     // The handler authorizes the request after it has read the form.
                 }
@@ -76,6 +85,37 @@ public final class AccessCheck {
                     throw new IllegalStateException(context.operation() + " needs " + action + " without a resource");
             }
         });
+    }
+
+    /** Requires what a read of the past needs in addition to the same read of the present. */
+    public void authorizePast(S3RequestContext context, Bucket present, ObjectKey key) {
+        if (context.operation() != S3Operation.PREFLIGHT_OBJECT) {
+            require(context, HistoryAccess.toReadPast(present, new Resource.OfObject(present, key)));
+        }
+    }
+
+    void authorizePast(S3Request.OfBucket present) {
+        S3RequestContext context = present.context();
+        if (context.operation().isListing()) {
+            require(
+                    context,
+                    HistoryAccess.toListPast(
+                            present.bucket(), context.parameter("prefix").orElse("")));
+        } else if (context.operation() != S3Operation.PREFLIGHT_BUCKET) {
+            require(context, HistoryAccess.toDescribe(present.bucket()));
+        }
+    }
+
+    private void require(S3RequestContext context, List<HistoryAccess> needed) {
+        for (HistoryAccess access : needed) {
+            if (!authorizer.allows(
+                    context.caller(),
+                    access.permission(),
+                    access.resource(),
+                    access.conditionKeys(RequestConditionKeys.of(context)))) {
+                throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED, "Access Denied: " + access.denial());
+            }
+        }
     }
 
     /** Returns whether the caller may list all buckets. Other callers see only those that they may use. */

@@ -36,8 +36,16 @@ public final class Dispatcher {
     /** @param resolved receives the request with its bucket before the caller is authorized */
     public S3Response dispatch(S3RequestContext context, RequestTarget target, Consumer<S3Request> resolved)
             throws IOException {
-        S3Request request = resolve(context, target);
-        resolved.accept(request);
+        PastBucket past = switch (target) {
+            case RequestTarget.Account _ -> null;
+            case RequestTarget.OfBucket bucket ->
+                PastBucket.of(bucket.bucket(), context).orElse(null);
+            case RequestTarget.OfObject object ->
+                PastBucket.of(object.bucket(), context).orElse(null);
+        };
+        S3Request present = resolve(context, target);
+        resolved.accept(present);
+        S3Request request = past == null ? present : inThePast(present, past);
         access.authorize(request);
         ExpectedBucketOwnerCheck.require(request);
         Optional<S3Response> forwarded = forward(request);
@@ -79,8 +87,25 @@ public final class Dispatcher {
         };
     }
 
+    private S3Request inThePast(S3Request present, PastBucket past) {
+        S3RequestContext context = present.context();
+        past.requireRead(context.operation());
+        return switch (present) {
+            case S3Request.OfBucket request -> {
+                access.authorizePast(request);
+                yield new S3Request.OfBucket(context, past.viewOf(request.bucket()));
+            }
+            case S3Request.OfObject request -> {
+                access.authorizePast(context, request.bucket(), request.key());
+                yield new S3Request.OfObject(context, past.viewOf(request.bucket()), request.key());
+            }
+            case S3Request.OfAccount _, S3Request.OfNewBucket _ ->
+                throw new IllegalStateException(context.operation() + " does not read a bucket");
+        };
+    }
+
     private Bucket find(BucketName name) {
-        return buckets.find(name)
+        return buckets.find(PastBucket.presentName(name))
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.NO_SUCH_BUCKET).with("BucketName", name.value()));
     }
 

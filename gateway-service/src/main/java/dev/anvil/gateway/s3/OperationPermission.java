@@ -32,6 +32,8 @@ public record OperationPermission(
         EACH_KEY,
         /** The key in a form, which also contains the signature; the handler checks both. */
         IN_FORM,
+        /** Depends on the method of the history API. The handler checks it for callers of the bucket's tenant. */
+        BY_METHOD,
         /** None, for preflight requests, which browsers send without a signature. */
         NONE
     }
@@ -98,6 +100,18 @@ public record OperationPermission(
                 "s3:PutObject",
                 "s3:PutObject",
                 RequiredAclPermission.BUCKET_WRITE,
+                false);
+    }
+
+    static OperationPermission history() {
+        String action =
+                RequiredPermission.of(AppPolicyAction.OBJECT_READ_HISTORY).policyAction();
+        return new OperationPermission(
+                Scope.BY_METHOD,
+                AppPolicyAction.OBJECT_READ_HISTORY,
+                action,
+                action,
+                RequiredAclPermission.NONE,
                 false);
     }
 

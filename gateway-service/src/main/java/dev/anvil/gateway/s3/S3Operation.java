@@ -188,6 +188,10 @@ public enum S3Operation {
     // listings.
     LISTEN_NOTIFICATION(bucket(GET, "events"), BUCKET_READ),
     CREATE_SESSION(bucket(GET, "session"), BUCKET_READ),
+    BUCKET_HISTORY(bucket(POST, "anvil-history"), OperationPermission.history()),
+    ACCOUNT_HISTORY(
+            new Route(POST, ResourceLevel.ACCOUNT, List.of("anvil-history"), Map.of(), List.of()),
+            OperationPermission.history()),
     PREFLIGHT_BUCKET("Preflight", bucket(OPTIONS), preflight()),
     PREFLIGHT_OBJECT("Preflight", object(OPTIONS), preflight());
 

@@ -27,6 +27,15 @@ public final class StaleBucketRetry {
             if (!e.is(RefusalReason.NO_SUCH_BUCKET)) {
                 throw e;
             }
+            if (bucket.id().at() != null) {
+                // The current id would name the present.
+                throw new S3ErrorException(
+                                S3ErrorCode.NO_SUCH_BUCKET,
+                                "The bucket '" + bucket.name() + "' has no snapshot or state at "
+                                        + bucket.id().at() + ".",
+                                e)
+                        .with("BucketName", PastBucket.nameOf(bucket).value());
+            }
             return call.apply(currentBucket(bucket, e));
         }
     }

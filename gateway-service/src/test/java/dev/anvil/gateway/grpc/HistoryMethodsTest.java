@@ -371,16 +371,14 @@ class HistoryMethodsTest {
         return call(caller, methods.find(method).orElseThrow(), request);
     }
 
-    @SuppressWarnings("unchecked") // The builder of a message builds messages of the same type.
-    private static <Q extends Message> Message call(
-            ApiCaller caller, HistoryMethods.Method<Q, ?> method, String request) {
+    private static Message call(ApiCaller caller, HistoryMethods.Method<?, ?> method, String request) {
         Message.Builder builder = method.emptyRequest().toBuilder();
         try {
             TextFormat.merge(request, builder);
         } catch (TextFormat.ParseException e) {
             throw new IllegalArgumentException(e);
         }
-        return method.call(caller, (Q) builder.build());
+        return method.call(caller, builder.build());
     }
 
     /** Answers every call at once, by default with an empty message. */

@@ -23,6 +23,7 @@ import dev.anvil.gateway.catalogue.CatalogueAvailability;
 import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.RegionDirectory;
+import dev.anvil.gateway.catalogue.StagingBuckets;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
 import dev.anvil.gateway.content.ContentCopier;
@@ -98,6 +99,7 @@ public final class MemoryGateway implements AutoCloseable {
     public final MemoryBuckets buckets = new MemoryBuckets(clock);
     public final MemoryObjects objects = new MemoryObjects(buckets, clock);
     public final MemoryUploads uploads = new MemoryUploads(objects, clock);
+    public final MemoryStagingBuckets staging = new MemoryStagingBuckets(buckets, objects);
     public final List<ShardDamage> damages = new CopyOnWriteArrayList<>();
     public final BlockPool blocks = new BlockPool();
     public final MemoryUsage usage = new MemoryUsage();
@@ -137,6 +139,7 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(BucketCatalogue.class, () -> buckets, one -> one.setPrimary(true));
         context.registerBean("directory", BucketLookup.class, () -> buckets);
         context.registerBean(ObjectCatalogue.class, () -> objects);
+        context.registerBean(StagingBuckets.class, () -> staging);
         context.registerBean(UploadCatalogue.class, () -> uploads);
         context.registerBean(ContentReader.class, () -> reader);
         context.registerBean(ContentWriter.class, () -> writer);

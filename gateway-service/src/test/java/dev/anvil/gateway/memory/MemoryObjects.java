@@ -107,12 +107,19 @@ public final class MemoryObjects implements ObjectCatalogue {
                                 version.partCount()))));
     }
 
+    /** Removes all objects of a bucket, and returns them. */
+    Map<String, List<ResolvedVersion>> removeAll(BucketId bucket) {
+        Map<String, List<ResolvedVersion>> removed = in(bucket);
+        versions.remove(bucket);
+        return removed;
+    }
+
     private NavigableMap<String, List<ResolvedVersion>> in(BucketId bucket) {
         return versions.computeIfAbsent(bucket, _ -> new TreeMap<>());
     }
 
     @Override
-    public CommittedVersion commit(ObjectCommit commit) {
+    public synchronized CommittedVersion commit(ObjectCommit commit) {
         beforeCommit.accept(commit);
         StoredContent content = commit.content();
         BlobLayout blob = content.blob();

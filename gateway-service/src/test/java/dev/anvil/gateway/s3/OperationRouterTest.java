@@ -36,6 +36,8 @@ class OperationRouterTest {
                     GET    | /b?events=s3:ObjectCreated:*&prefix= | LISTEN_NOTIFICATION
                     POST   | /b?delete                            | DELETE_OBJECTS
                     POST   | /b                                   | POST_OBJECT
+                    POST   | /b?anvil-history=Restore             | BUCKET_HISTORY
+                    POST   | /?anvil-history=UndeleteBucket       | ACCOUNT_HISTORY
                     PUT    | /b?versioning                        | PUT_BUCKET_VERSIONING
                     GET    | /b?analytics                         | LIST_BUCKET_ANALYTICS_CONFIGURATIONS
                     GET    | /b?analytics&id=1                    | GET_BUCKET_ANALYTICS_CONFIGURATION

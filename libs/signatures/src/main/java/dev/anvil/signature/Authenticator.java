@@ -233,6 +233,7 @@ public final class Authenticator<O> {
     private static boolean mustBeSigned(String name) {
         return name.equals("host")
                 || name.startsWith("x-amz-") && !name.equals(ContentSha256HeaderParser.HEADER)
+                || name.startsWith("x-anvil-")
                 || name.startsWith(ReplicaHeaders.PREFIX);
     }
 }

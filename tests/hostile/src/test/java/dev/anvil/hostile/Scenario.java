@@ -196,6 +196,9 @@ enum Scenario {
             "s3 DeleteObjects",
             "s3 CompleteMultipartUpload"),
     SELECT_QUERIES(SIGNED_IN, "rows and processors of queries", SelectQueries::new, "s3 SelectObjectContent"),
+    HOSTILE_ARCHIVES(
+            SIGNED_IN, "files and headers of archives that are extracted", HostileArchives::new, "s3 PutObject"),
+    HISTORY_CALLS(SIGNED_IN, "documents and queries of the history API", HistoryCalls::new, "s3 *History"),
     SLOW_IDENTITY_PROVIDERS(
             ANONYMOUS,
             "sign-ins that wait for an identity provider or directory",

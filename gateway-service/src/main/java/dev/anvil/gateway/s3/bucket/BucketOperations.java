@@ -4,10 +4,12 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onAccount;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onNewBucket;
 
+import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclJsonCodec;
 import dev.anvil.gateway.auth.BucketAccessControl;
@@ -59,6 +61,7 @@ final class BucketOperations implements S3OperationProvider {
     private final CatalogueChangeListeners listeners;
     private final AccessCheck access;
     private final RequestedAclResolver acls;
+    private final ObjectCatalogue objects;
 
     BucketOperations(
             BucketCatalogue buckets,
@@ -66,13 +69,15 @@ final class BucketOperations implements S3OperationProvider {
             RegionName region,
             CatalogueChangeListeners listeners,
             AccessCheck access,
-            RequestedAclResolver acls) {
+            RequestedAclResolver acls,
+            ObjectCatalogue objects) {
         this.buckets = buckets;
         this.lookup = lookup;
         this.region = region;
         this.listeners = listeners;
         this.access = access;
         this.acls = acls;
+        this.objects = objects;
     }
 
     @Override
@@ -224,6 +229,10 @@ final class BucketOperations implements S3OperationProvider {
         Bucket bucket = lookup.findUncached(request.bucket().name())
                 .filter(found -> found.isOwnedBy(request.bucket().tenant()))
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.NO_SUCH_BUCKET));
+        if (request.bucket().id().at() != null) {
+            // Fails if the bucket has no such snapshot, or if its history begins later.
+            objects.list(new ListQuery(request.bucket().id(), "", "", "", 1));
+        }
         return S3Response.ok()
                 .header("x-amz-bucket-region", bucket.region().value())
                 .header("x-amz-access-point-alias", "false");

@@ -4,6 +4,7 @@ import dev.anvil.gateway.quota.QuotaGuard;
 import dev.anvil.gateway.s3.AuthorizedRequestCheck;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
+import dev.anvil.gateway.s3.archive.ArchiveExtraction;
 import java.util.Optional;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -26,7 +27,13 @@ final class QuotaGate implements AuthorizedRequestCheck {
         switch (request) {
             case S3Request.OfObject objectRequest -> {
                 switch (objectRequest.context().operation()) {
-                    case PUT_OBJECT -> guard.admit(objectRequest.bucket(), 1, length(objectRequest.context()));
+                    case PUT_OBJECT -> {
+                        // The files of an archive are admitted one by one.
+                        if (!ArchiveExtraction.isRequested(
+                                objectRequest.context().headers())) {
+                            guard.admit(objectRequest.bucket(), 1, length(objectRequest.context()));
+                        }
+                    }
                     case UPLOAD_PART -> guard.admit(objectRequest.bucket(), 0, length(objectRequest.context()));
                     case COPY_OBJECT, CREATE_MULTIPART_UPLOAD -> guard.admit(objectRequest.bucket(), 1, 1);
                     case UPLOAD_PART_COPY -> guard.admit(objectRequest.bucket(), 0, 1);

@@ -7,6 +7,7 @@ import dev.anvil.gateway.s3.AuthorizedRequestCheck;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.TenantBucketName;
+import dev.anvil.model.PointInTime;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import org.springframework.core.annotation.Order;
@@ -40,7 +41,8 @@ final class TenantQualifiedBucketGate implements AuthorizedRequestCheck {
     }
 
     private void check(S3RequestContext context, Bucket bucket) {
-        if (context.origin().host().startsWith(bucket.name() + ".")) {
+        String host = context.origin().host();
+        if (host.startsWith(bucket.name() + ".") || host.startsWith(bucket.name() + PointInTime.SEPARATOR)) {
             // The host contains the bucket, so the path is a key.
             return;
         }

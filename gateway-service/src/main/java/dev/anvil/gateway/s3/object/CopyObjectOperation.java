@@ -152,6 +152,7 @@ final class CopyObjectOperation implements S3OperationProvider {
             S3Request.OfObject request, CopySourceLookup.Source source, CopyDirectives directives) {
         Bucket sourceBucket = source.bucket();
         boolean ontoItself = sourceBucket.name().equals(request.bucket().name())
+                && sourceBucket.id().at() == null
                 && source.requested().key().equals(request.key())
                 && source.requested().version() == null;
         if (ontoItself

@@ -5,6 +5,7 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.BucketLookup;
 import dev.anvil.gateway.s3.ExpectedBucketOwnerCheck;
+import dev.anvil.gateway.s3.PastBucket;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.header.CopySource;
@@ -12,6 +13,7 @@ import dev.anvil.gateway.s3.header.ReadPreconditions;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -39,9 +41,15 @@ public final class CopySourceLookup {
     public Source find(S3Request.OfObject request, @Nullable ByteSelection bytes) {
         S3RequestContext context = request.context();
         CopySource requested = CopySource.of(context.headers());
-        Bucket bucket = buckets.find(requested.bucket())
+        Bucket present = buckets.find(PastBucket.presentName(requested.bucket()))
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.NO_SUCH_BUCKET)
                         .with("BucketName", requested.bucket().value()));
+        Bucket bucket = present;
+        Optional<PastBucket> past = PastBucket.of(requested.bucket());
+        if (past.isPresent()) {
+            access.authorizePast(context, present, requested.key());
+            bucket = past.get().viewOf(present);
+        }
         access.authorizeSource(context, bucket, requested.key(), requested.version() != null);
         ExpectedBucketOwnerCheck.requireOfSource(context, bucket);
         requireSameRegion(bucket, request.bucket());

@@ -21,6 +21,7 @@ import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.UnreadHeaderCheck;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
+import dev.anvil.gateway.s3.archive.ArchiveExtraction;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ExpirationHeader;
@@ -48,6 +49,7 @@ final class PutObjectOperation implements S3OperationProvider {
     private final RequestedAclResolver acls;
     private final EarlyPreconditions earlyPreconditions;
     private final VersionOrigin.Parser origins;
+    private final ArchiveExtraction archives;
 
     PutObjectOperation(
             ContentWriter contents,
@@ -56,7 +58,8 @@ final class PutObjectOperation implements S3OperationProvider {
             StaleBucketRetry bucketRetry,
             InstantSource clock,
             RequestedAclResolver acls,
-            VersionOrigin.Parser origins) {
+            VersionOrigin.Parser origins,
+            ArchiveExtraction archives) {
         this.contents = contents;
         this.keys = keys;
         this.objects = objects;
@@ -65,6 +68,7 @@ final class PutObjectOperation implements S3OperationProvider {
         this.acls = acls;
         this.earlyPreconditions = new EarlyPreconditions(objects, bucketRetry);
         this.origins = origins;
+        this.archives = archives;
     }
 
     @Override
@@ -75,6 +79,9 @@ final class PutObjectOperation implements S3OperationProvider {
     private S3Response put(S3Request.OfObject request) throws IOException {
         S3RequestContext context = request.context();
         UploadHeaderValidator.requireLength(context.headers(), context.body());
+        if (ArchiveExtraction.isRequested(context.headers())) {
+            return archives.extract(request);
+        }
         Optional<NewObjectDataKey> dataKey = keys.forNewObject(context.headers(), request.bucket());
         Optional<Encryption> encryption = dataKey.map(NewObjectDataKey::encryption);
         VersionOrigin origin = origins.parse(request);

@@ -17,6 +17,9 @@ final class UncachedBucketLookup {
     }
 
     Bucket of(S3Request.OfBucket request) {
+        if (request.bucket().id().at() != null) {
+            return request.bucket();
+        }
         return buckets.findUncached(request.bucket().name())
                 .filter(found -> found.isOwnedBy(request.bucket().tenant()))
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.NO_SUCH_BUCKET)

@@ -68,7 +68,9 @@ class CrossTenantAccessTest {
                 assertThat(gateway.send("GET", "/photos/cat").text()).isEqualTo("meow");
             }
             case ACCOUNT, NEW_BUCKET ->
-                assertThat(operation).isIn(EnumSet.of(S3Operation.LIST_BUCKETS, S3Operation.CREATE_BUCKET));
+                assertThat(operation)
+                        .isIn(EnumSet.of(
+                                S3Operation.LIST_BUCKETS, S3Operation.CREATE_BUCKET, S3Operation.ACCOUNT_HISTORY));
         }
     }
 
@@ -84,6 +86,8 @@ class CrossTenantAccessTest {
     void anonymousCallersHaveNoBuckets() {
         gateway.as(ANONYMOUS);
         assertThat(gateway.send("GET", "/").code()).isEqualTo("AccessDenied");
+        assertThat(gateway.send("POST", "/?anvil-history=ListDeletedBuckets").code())
+                .isEqualTo("AccessDenied");
         assertThat(gateway.send("PUT", "/new").code()).isEqualTo("AccessDenied");
     }
 

@@ -30,6 +30,16 @@ final class GatesTest {
     }
 
     @Test
+    void quotaCountsSnapshotsButNoOtherHistory() {
+        gateway.send("PUT", "/kept");
+        gateway.buckets.limit(new BucketName("kept"), new Bucket.Quotas(new Quota(100L, null), Quota.NONE));
+        gateway.usage.everywhere = new Usage(1, 10, 5_000, 85);
+
+        assertThat(gateway.send("PUT", "/kept/a", "123456").code()).isEqualTo("QuotaExceeded");
+        assertThat(gateway.send("PUT", "/kept/a", "12345").code()).isEmpty();
+    }
+
+    @Test
     void acceptsUploadsWithinTheQuota() {
         assertThat(gateway.send("PUT", "/photos/cat", "meow").status()).isEqualTo(200);
     }

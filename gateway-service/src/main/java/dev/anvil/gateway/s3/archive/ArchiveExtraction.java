@@ -1,0 +1,293 @@
+package dev.anvil.gateway.s3.archive;
+
+import dev.anvil.catalogue.CommittedVersion;
+import dev.anvil.catalogue.ObjectCatalogue;
+import dev.anvil.catalogue.ObjectCommit;
+import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.attribute.VersionProtection;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.auth.Caller;
+import dev.anvil.gateway.body.BodyDigests;
+import dev.anvil.gateway.body.BodyStream;
+import dev.anvil.gateway.body.DigestingBodyStreamFactory;
+import dev.anvil.gateway.body.FormFile;
+import dev.anvil.gateway.catalogue.StagingBuckets;
+import dev.anvil.gateway.content.ContentWriter;
+import dev.anvil.gateway.encryption.NewObjectDataKey;
+import dev.anvil.gateway.quota.QuotaGuard;
+import dev.anvil.gateway.s3.AccessCheck;
+import dev.anvil.gateway.s3.RequestTarget;
+import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.gateway.s3.S3RequestContext;
+import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.acl.RequestedAclResolver;
+import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
+import dev.anvil.gateway.s3.header.ChecksumCodec;
+import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
+import dev.anvil.gateway.s3.header.UploadHeaderValidator;
+import dev.anvil.gateway.s3.lock.BucketObjectLock;
+import dev.anvil.model.AppId;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.Checksum;
+import dev.anvil.model.ObjectKey;
+import dev.anvil.model.VersionId;
+import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.ReplicaHeaders;
+import dev.anvil.s3.http.RequestHeaders;
+import dev.anvil.s3.http.TimeSlice;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaTypeFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Serves PutObject with MinIO's header for the extraction of a tar archive. The files are stored in a staging bucket,
+ * and become visible together after the digests of the whole body are verified.
+ */
+@Component
+public final class ArchiveExtraction {
+    private static final String EXTRACT = "x-amz-meta-snowball-auto-extract";
+    private static final String OPTIONS = "x-amz-meta-minio-snowball-";
+    private static final String METADATA_RECORD = "minio.metadata.";
+
+    /** The headers that a file can have in the archive. None of them needs a permission of its own. */
+    private static final Pattern HEADER_OF_FILE =
+            Pattern.compile("cache-control|expires|content-(type|encoding|language|disposition)|x-amz-meta-[\\w.-]+");
+
+    /** Small files are stored concurrently, so that they share commits. They need less memory than a large upload. */
+    private static final int MAX_SMALL_BYTES = 64 << 10;
+
+    private static final int MAX_CONCURRENT = 12;
+
+    private static final Set<Checksum.Algorithm> CHECKSUMS = Set.of(Checksum.Algorithm.CRC64NVME);
+
+    private final StagingBuckets stagingBuckets;
+    private final ObjectCatalogue objects;
+    private final ContentWriter contents;
+    private final ObjectEncryptionKeyResolver keys;
+    private final RequestedAclResolver acls;
+    private final AccessCheck access;
+    private final QuotaGuard quotas;
+    private final InstantSource clock;
+
+    ArchiveExtraction(
+            StagingBuckets stagingBuckets,
+            ObjectCatalogue objects,
+            ContentWriter contents,
+            ObjectEncryptionKeyResolver keys,
+            RequestedAclResolver acls,
+            AccessCheck access,
+            QuotaGuard quotas,
+            InstantSource clock) {
+        this.stagingBuckets = stagingBuckets;
+        this.objects = objects;
+        this.contents = contents;
+        this.keys = keys;
+        this.acls = acls;
+        this.access = access;
+        this.quotas = quotas;
+        this.clock = clock;
+    }
+
+    /** The replica of an object with this metadata is an ordinary object. */
+    public static boolean isRequested(RequestHeaders headers) {
+        return "true".equalsIgnoreCase(headers.get(EXTRACT)) && !ReplicaHeaders.areIn(headers);
+    }
+
+    public S3Response extract(S3Request.OfObject request) throws IOException {
+        S3RequestContext context = request.context();
+        Bucket bucket = request.bucket();
+        requireSupported(request);
+        Set<Checksum.Algorithm> checksums = UploadHeaderValidator.checksums(context.body());
+        BucketId staging = stagingBuckets.create();
+        BodyDigests digests;
+        try {
+            BodyStream body = context.body().open(checksums);
+            storeFiles(request, body, staging);
+            digests = body.digests();
+        } catch (IOException | RuntimeException e) {
+            discard(staging, e);
+            throw e;
+        }
+        try {
+            stagingBuckets.publish(
+                    staging,
+                    bucket,
+                    BucketObjectLock.of(bucket)
+                            .flatMap(lock -> lock.retention(clock.instant()))
+                            .orElse(null),
+                    context.caller().description());
+        } catch (ServiceFailure e) {
+            if (e.kind() != ServiceFailure.Kind.UNAVAILABLE && e.kind() != ServiceFailure.Kind.INTERNAL) {
+                discard(staging, e);
+            }
+            throw e;
+        }
+        // SDKs compare these values with those of the body that they have sent.
+        return ChecksumCodec.addTo(
+                S3Response.ok().header("ETag", digests.md5().quoted()),
+                checksums.stream()
+                        .flatMap(algorithm -> digests.checksum(algorithm).stream())
+                        .map(StoredChecksum::ofFullObject)
+                        .toList());
+    }
+
+    /** Checks the headers before the body is read. */
+    private void requireSupported(S3Request.OfObject request) {
+        S3RequestContext context = request.context();
+        // A presigned URL or a form permits one key, and its holder chooses the body.
+        if (context.caller() instanceof Caller.Anonymous
+                || context.isPresigned()
+                || context.body() instanceof FormFile) {
+            throw new S3ErrorException(
+                    S3ErrorCode.ACCESS_DENIED,
+                    "Archives are only extracted by PutObject with the header Authorization.");
+        }
+        if (!context.headers().withPrefix("x-amz-object-lock-").isEmpty()) {
+            throw new S3ErrorException(
+                    S3ErrorCode.NOT_IMPLEMENTED,
+                    "The files of an archive can only get the default retention of the bucket.");
+        }
+        ObjectMetadataHeaders.of(context.headers());
+        keys.forNewObject(context.headers(), request.bucket());
+        acls.ofNewObject(context, request.bucket());
+        UploadHeaderValidator.checksums(context.body());
+        UnreadHeaderCheck.require(context.headers());
+    }
+
+    private void discard(BucketId staging, Exception cause) {
+        try {
+            stagingBuckets.delete(staging);
+        } catch (ServiceFailure e) {
+            cause.addSuppressed(e);
+        }
+    }
+
+    private void storeFiles(S3Request.OfObject request, InputStream body, BucketId staging) throws IOException {
+        S3RequestContext context = request.context();
+        String folder = context.header(OPTIONS + "prefix").orElse("").replaceFirst("^/", "");
+        String prefix = folder.isEmpty() || folder.endsWith("/") ? folder : folder + "/";
+        SequencedMap<ObjectKey, Future<?>> running = new LinkedHashMap<>();
+        TimeSlice slice = new TimeSlice();
+        try (ArchiveReader archive = new ArchiveReader(body);
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Optional<ArchiveReader.File> next = archive.next(); next.isPresent(); next = archive.next()) {
+                slice.pauseIfOver();
+                ArchiveReader.File file = next.get();
+                ObjectKey key = keyOf(request.bucket(), prefix + file.name());
+                access.authorize(new S3Request.OfObject(context, request.bucket(), key));
+                quotas.admit(request.bucket(), 1, file.size());
+                // The last of several files with the same name must be stored last.
+                boolean alone = file.size() > MAX_SMALL_BYTES || running.containsKey(key);
+                awaitAllBut(alone ? 0 : MAX_CONCURRENT - 1, running);
+                NewObject object = newObject(request, staging, key, file);
+                if (alone) {
+                    store(object, file.content());
+                } else {
+                    byte[] content = file.content().readAllBytes();
+                    running.put(key, threads.submit(() -> store(object, new ByteArrayInputStream(content))));
+                }
+            }
+            awaitAllBut(0, running);
+        }
+    }
+
+    private static ObjectKey keyOf(Bucket bucket, String name) {
+        return ((RequestTarget.OfObject) RequestTarget.of(bucket.name().value(), name)).key();
+    }
+
+    private record NewObject(
+            BucketId staging,
+            ObjectKey key,
+            ObjectAttributes attributes,
+            @Nullable NewObjectDataKey dataKey,
+            @Nullable AppId writer) {}
+
+    private NewObject newObject(S3Request.OfObject request, BucketId staging, ObjectKey key, ArchiveReader.File file) {
+        S3RequestContext context = request.context();
+        Optional<NewObjectDataKey> dataKey = keys.forNewObject(context.headers(), request.bucket());
+        ObjectAttributes attributes = ObjectMetadataHeaders.of(context.headers()
+                        .withoutPrefix(EXTRACT)
+                        .withoutPrefix(OPTIONS)
+                        // These describe the archive.
+                        .withoutPrefix("content-")
+                        .with(headersOf(file)))
+                .with(VersionProtection.NONE.with(
+                        dataKey.map(NewObjectDataKey::encryption).orElse(null)))
+                .withAcl(acls.ofNewObject(context, request.bucket()));
+        return new NewObject(staging, key, attributes, dataKey.orElse(null), context.appId());
+    }
+
+    private static Map<String, String> headersOf(ArchiveReader.File file) {
+        Map<String, String> headers = new HashMap<>();
+        MediaTypeFactory.getMediaType(file.name()).ifPresent(type -> headers.put("content-type", type.toString()));
+        file.records().forEach((record, value) -> {
+            String name = record.toLowerCase(Locale.ROOT);
+            if (!name.startsWith("minio.")) {
+                return;
+            }
+            String header = name.startsWith(METADATA_RECORD) ? name.substring(METADATA_RECORD.length()) : "";
+            if (!HEADER_OF_FILE.matcher(header).matches() || value.chars().anyMatch(c -> c < ' ' || c > '~')) {
+                throw new S3ErrorException(
+                        S3ErrorCode.NOT_IMPLEMENTED,
+                        "The record '" + record + "' of '" + file.name() + "' is not supported. Nothing was changed.");
+            }
+            headers.put(header, value);
+        });
+        return headers;
+    }
+
+    private CommittedVersion store(NewObject object, InputStream bytes) throws IOException {
+        try (BodyStream body = DigestingBodyStreamFactory.openOnCallingThread(bytes, CHECKSUMS)) {
+            StoredContent content = contents.write(body, object.dataKey()).toStoredContent(CHECKSUMS);
+            ObjectCommit commit = new ObjectCommit(
+                    object.staging(),
+                    object.key(),
+                    VersionId.create(clock.instant()),
+                    content,
+                    object.attributes(),
+                    Preconditions.NONE,
+                    object.writer());
+            return contents.commit(content, () -> objects.commit(commit));
+        }
+    }
+
+    private static void awaitAllBut(int remaining, SequencedMap<ObjectKey, Future<?>> running) throws IOException {
+        try {
+            while (running.size() > remaining) {
+                running.pollFirstEntry().getValue().get();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while the files of an archive were stored");
+        } catch (ExecutionException e) {
+            switch (e.getCause()) {
+                case IOException failure -> throw failure;
+                case RuntimeException failure -> throw failure;
+                case null, default -> throw new IllegalStateException("a file of an archive was not stored", e);
+            }
+        }
+    }
+}

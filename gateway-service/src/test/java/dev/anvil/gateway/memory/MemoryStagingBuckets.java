@@ -1,0 +1,54 @@
+package dev.anvil.gateway.memory;
+
+import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.NewBucket;
+import dev.anvil.gateway.catalogue.StagingBuckets;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.BucketName;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Staging buckets as ordinary buckets of another tenant. */
+public final class MemoryStagingBuckets implements StagingBuckets {
+    private final Map<BucketId, Bucket> open = new HashMap<>();
+    private final MemoryBuckets buckets;
+    private final MemoryObjects objects;
+
+    MemoryStagingBuckets(MemoryBuckets buckets, MemoryObjects objects) {
+        this.buckets = buckets;
+        this.objects = objects;
+    }
+
+    public boolean isEmpty() {
+        return open.isEmpty();
+    }
+
+    @Override
+    public BucketId create() {
+        BucketName name = new BucketName("staging-" + open.size());
+        Bucket bucket = buckets.create(
+                new NewBucket(name, MemoryGateway.app("globex").tenant().id(), MemoryGateway.REGION, Map.of()), "");
+        open.put(bucket.id(), bucket);
+        return bucket.id();
+    }
+
+    @Override
+    public void publish(BucketId staging, Bucket target, @Nullable Retention retention, String caller) {
+        objects.removeAll(staging)
+                .values()
+                .forEach(versions -> objects.add(target.id(), (ObjectVersion) versions.getFirst(), Preconditions.NONE));
+        delete(staging);
+    }
+
+    @Override
+    public void delete(BucketId staging) {
+        objects.removeAll(staging);
+        Bucket bucket = Objects.requireNonNull(open.remove(staging));
+        buckets.delete(bucket.name(), bucket.tenant(), "");
+    }
+}
