@@ -41,6 +41,8 @@ anvil:
   lifecycle:
     every: ${ANVIL_LIFECYCLE_EVERY:6h}
     day: ${ANVIL_LIFECYCLE_DAY:24h}
+  history-space:
+    reclaim-delay: ${ANVIL_RECLAIM_DELAY:30s}
   sweep:
     every: ${ANVIL_SWEEP_EVERY:24h}
     max-share: ${ANVIL_SWEEP_MAX_SHARE:0.01}

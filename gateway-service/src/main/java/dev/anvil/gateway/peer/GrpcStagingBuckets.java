@@ -1,6 +1,5 @@
 package dev.anvil.gateway.peer;
 
-import java.time.Instant;
 import com.google.protobuf.Timestamp;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.ChangeOptions;
@@ -21,6 +20,7 @@ import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.failure.RefusalReason;
 import io.grpc.Channel;
 import java.time.Duration;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -56,6 +56,11 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
         // A failed drive still serves reads as a last resort, since parts of it may be readable.
         boolean healthy = status.failure().isEmpty();
         return new DriveView(
-                open.id(), status.totalBytes(), status.usedBytes(), healthy && status.usableBytes() > 0, healthy);
+                open.id(),
+                status.totalBytes(),
+                status.usedBytes(),
+                healthy && status.usableBytes() > 0,
+                healthy,
+                new DriveView.Space(status.usableBytes(), Math.max(0, status.usedBytes() - status.liveBytes())));
     }
 }

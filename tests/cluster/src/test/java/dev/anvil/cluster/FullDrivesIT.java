@@ -44,6 +44,30 @@ class FullDrivesIT {
         new Tool(folder, Map.of()).run("umount", root.toString());
     }
 
+    /** The writer leaves the workers time, because these drives hold only the writes of a second. */
+    @Test
+    void historyYieldsItsSpaceBeforeAWriteIsRefused() {
+        Map<String, String> settings = Map.of(
+                "ANVIL_STORAGE_SEGMENT_SIZE", "1MB", "ANVIL_STORAGE_RESERVE", "24MB", "ANVIL_RECLAIM_DELAY", "1s");
+        try (AllInOne suite = AllInOne.up(folder.resolve("data"), settings);
+                S3Client s3 = suite.client()) {
+            s3.createBucket(b -> b.bucket("full"));
+            StoredObjects objects = new StoredObjects("full");
+            // With parity, the drives hold 24 versions.
+            for (int i = 0; i < 28; i++) {
+                Waiting.until(
+                        "the drives have space", FREED, () -> root.toFile().getUsableSpace() > 28 << 20);
+                objects.put(s3, "object", SIZE);
+            }
+            objects.allReadBack(s3, "after the oldest history was deleted");
+            assertThat(suite.anvil("admin", "buckets", "show", "--name", "full")
+                            .succeeded()
+                            .output())
+                    .as("most of the history remains")
+                    .containsPattern("history +[2-4][0-9](\\.[0-9]+)? MiB");
+        }
+    }
+
     @Test
     void fullDrivesServeReadsAndDeletions() {
         Map<String, String> settings = Map.of(

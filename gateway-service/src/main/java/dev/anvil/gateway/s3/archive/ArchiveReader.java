@@ -69,7 +69,8 @@ final class ArchiveReader implements AutoCloseable {
     Optional<File> next() throws IOException {
         while (true) {
             headersEnd = expanded.count + MAX_HEADER_BYTES;
-            TarArchiveEntry entry = checked(() -> Optional.ofNullable(tar.getNextEntry())).orElse(null);
+            TarArchiveEntry entry =
+                    checked(() -> Optional.ofNullable(tar.getNextEntry())).orElse(null);
             headersEnd = Long.MAX_VALUE;
             if (entry == null) {
                 checked(() -> expanded.transferTo(OutputStream.nullOutputStream()));

@@ -3,7 +3,16 @@ package dev.anvil.runtime.membership;
 import dev.anvil.model.DriveId;
 
 /** A drive as announced by its node. A drive that is not writable still serves reads. */
-public record DriveView(DriveId id, long capacityBytes, long usedBytes, boolean writable, boolean readable) {
+public record DriveView(
+        DriveId id, long capacityBytes, long usedBytes, boolean writable, boolean readable, Space space) {
+    /**
+     * The space that new shards can use.
+     *
+     * @param usableBytes this drive's part of the free space above the reserve
+     * @param deadBytes the part of the used bytes that compaction can free
+     */
+    public record Space(long usableBytes, long deadBytes) {}
+
     public DriveView {
         if (capacityBytes < 0 || usedBytes < 0) {
             throw new IllegalArgumentException("drive " + id + " cannot have " + capacityBytes
@@ -11,8 +20,13 @@ public record DriveView(DriveId id, long capacityBytes, long usedBytes, boolean 
         }
     }
 
+    /** For a drive that has its file system to itself. */
+    public DriveView(DriveId id, long capacityBytes, long usedBytes, boolean writable, boolean readable) {
+        this(id, capacityBytes, usedBytes, writable, readable, new Space(Math.max(0, capacityBytes - usedBytes), 0));
+    }
+
     /** Returns whether the drives differ only in their usage, which changes constantly and is not urgent. */
     public boolean differsOnlyInUse(DriveView other) {
-        return equals(new DriveView(other.id, other.capacityBytes, usedBytes, other.writable, other.readable));
+        return equals(new DriveView(other.id, other.capacityBytes, usedBytes, other.writable, other.readable, space));
     }
 }

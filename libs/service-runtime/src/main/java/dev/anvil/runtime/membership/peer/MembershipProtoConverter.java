@@ -88,6 +88,8 @@ public final class MembershipProtoConverter {
                 .setUsedBytes(drive.usedBytes())
                 .setWritable(drive.writable())
                 .setReadable(drive.readable())
+                .setUsableBytes(drive.space().usableBytes())
+                .setDeadBytes(drive.space().deadBytes())
                 .build();
     }
 
@@ -97,7 +99,8 @@ public final class MembershipProtoConverter {
                 drive.getCapacityBytes(),
                 drive.getUsedBytes(),
                 drive.getWritable(),
-                drive.getReadable());
+                drive.getReadable(),
+                new DriveView.Space(drive.getUsableBytes(), drive.getDeadBytes()));
     }
 
     public static Role role(NodeRole role) {

@@ -1,0 +1,121 @@
+package dev.anvil.gc.history;
+
+import dev.anvil.model.NodeId;
+import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the oldest history so that a share of the space remains free. The space is what Anvil uses plus what it could
+ * still use, so files of other programs on the same file system do not make it appear scarce. Only the worker with the
+ * lowest id does this.
+ */
+final class HistorySpaceGuard implements BackgroundTask.Work {
+    private static final Logger LOG = LoggerFactory.getLogger(HistorySpaceGuard.class);
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    /** Must be sufficient for the writes that arrive until the space of deleted history is free. */
+    private static final double MIN_FREE_SHARE = 0.15;
+
+    /** The drives of a blob with 4+2. */
+    private static final int DRIVES_PER_BLOB = 6;
+
+    /** The bytes on drives for one byte of an object with 4+2 and 8+4. */
+    private static final double OVERHEAD = 1.5;
+
+    /** For the tasks that delete shards, and for the next view. */
+    private static final Duration REPORTING_DELAY = Duration.ofSeconds(10);
+
+    /** Deleted history whose space the drives do not report as free yet. */
+    private record Pending(Instant until, long bytes) {}
+
+    private final Deque<Pending> pending = new ArrayDeque<>();
+    private final HistoryClient history;
+    private final NodeId self;
+    private final Supplier<ClusterView> views;
+    private final Duration untilFree;
+    private final InstantSource clock;
+
+    HistorySpaceGuard(
+            HistoryClient history,
+            NodeId self,
+            Supplier<ClusterView> views,
+            Duration reclaimDelay,
+            InstantSource clock) {
+        this.history = history;
+        this.self = self;
+        this.views = views;
+        this.untilFree = reclaimDelay.plus(REPORTING_DELAY);
+        this.clock = clock;
+    }
+
+    @Override
+    public Duration run() {
+        Instant now = clock.instant();
+        pending.removeIf(dropped -> dropped.until().isBefore(now));
+        ClusterView view = views.get();
+        if (view.settling() || !isResponsible(view)) {
+            return PAUSE;
+        }
+        long bytes = (long) (missingBytes(view) / OVERHEAD)
+                - pending.stream().mapToLong(Pending::bytes).sum();
+        if (bytes <= 0) {
+            return PAUSE;
+        }
+        HistoryClient.Dropped dropped = history.dropOldest(bytes);
+        if (dropped.bytes() == 0) {
+            return PAUSE;
+        }
+        pending.add(new Pending(clock.instant().plus(untilFree), dropped.bytes()));
+        LOG.warn(
+                "The oldest history was deleted, because the drives have little free space: {} bytes", dropped.bytes());
+        return dropped.exhausted() || dropped.bytes() >= bytes ? PAUSE : Duration.ofMillis(1);
+    }
+
+    private boolean isResponsible(ClusterView view) {
+        return view.nodes(NodeRole.GC_WORKER).stream()
+                .filter(node -> node.state() == NodeState.UP)
+                .map(NodeView::id)
+                .min(Comparator.comparing(NodeId::value))
+                .filter(self::equals)
+                .isPresent();
+    }
+
+    /**
+     * A single full drive does not stop writes, and a single empty one is not sufficient for them. History is spread
+     * over all drives, so each of them gains only its part of a deletion. Drives that are away for a while still count,
+     * because deleted history does not return with them.
+     */
+    private static double missingBytes(ClusterView view) {
+        List<Double> missing = view.nodes(NodeRole.STORAGE).stream()
+                .filter(node ->
+                        node.state() != NodeState.DRAINING && !node.state().isWorseThan(NodeState.DOWN))
+                .flatMap(node -> node.drives().stream())
+                .filter(DriveView::readable)
+                .map(drive ->
+                        MIN_FREE_SHARE * (drive.usedBytes() + drive.space().usableBytes())
+                                - drive.space().usableBytes()
+                                - drive.space().deadBytes())
+                .sorted()
+                .toList();
+        if (missing.isEmpty()) {
+            return 0;
+        }
+        int needed = Math.min(missing.size() / 2 + 1, DRIVES_PER_BLOB);
+        return Math.max(
+                missing.stream().mapToDouble(Double::doubleValue).sum(), missing.get(needed - 1) * missing.size());
+    }
+}

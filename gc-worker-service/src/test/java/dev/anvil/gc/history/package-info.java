@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gc.history;
+
+import org.jspecify.annotations.NullMarked;
