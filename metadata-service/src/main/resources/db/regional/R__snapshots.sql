@@ -75,6 +75,8 @@ begin
     select bucket_id into scheduled from snapshot_schedule where due <= now() order by due limit 1;
     was_due := found;
     if not was_due then
+        -- After the clock was ahead, these schedules would wait until it reaches that time again.
+        update snapshot_schedule set due = now() where due > now() + every + interval '1 minute';
         return;
     end if;
     perform lock_bucket_exclusively(scheduled);

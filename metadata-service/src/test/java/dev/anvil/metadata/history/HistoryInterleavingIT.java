@@ -10,6 +10,7 @@ import dev.anvil.model.PointInTime;
 import dev.anvil.model.VersionId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -112,6 +113,19 @@ class HistoryInterleavingIT {
         history.run(BucketChangeRequest.undelete(bucket, after, "", false));
 
         assertThat(history.sizes(bucket)).isEqualTo(Map.of("recent", 2L));
+    }
+
+    @Test
+    void aScheduleContinuesAfterTheClockWasAhead() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        history.snapshots.setSchedules(
+                bucket, List.of(new BucketSnapshots.Schedule(Duration.ofHours(1), Duration.ofDays(1), true)));
+        catalogue.jdbc.sql("update snapshot_schedule set due = due + '1 year'").update();
+
+        history.snapshots.followSchedules();
+        history.snapshots.followSchedules();
+
+        assertThat(history.snapshots.list(bucket)).hasSize(1);
     }
 
     private boolean purgePage(BucketId bucket, int rows) {
