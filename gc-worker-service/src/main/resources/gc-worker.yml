@@ -48,6 +48,14 @@ anvil:
     max-share: ${ANVIL_SWEEP_MAX_SHARE:0.01}
   drain:
     concurrency: ${ANVIL_DRAIN_CONCURRENCY:4}
+  move:
+    keep: ${ANVIL_KEEP_MOVED_SHARDS:48h}
+  rebalance:
+    every: ${ANVIL_REBALANCE_EVERY:24h}
+    settle: ${ANVIL_REBALANCE_SETTLE:1m}
+    share: ${ANVIL_REBALANCE_SHARE:0.05}
+    difference: ${ANVIL_REBALANCE_DIFFERENCE:0.02}
+    concurrency: ${ANVIL_REBALANCE_CONCURRENCY:4}
   audit:
     every: ${ANVIL_AUDIT_EVERY:1h}
     ask-every: ${ANVIL_AUDIT_ASK_EVERY:10s}

@@ -128,6 +128,74 @@ begin
     return 'OK';
 end $$;
 
+-- Puts new shards into slots of a live blob, if its placement did not change since the caller read it and rule C allows
+-- them. A slot of zeros in p_placement keeps its shard; with another scheme or unit size every slot must be given. The
+-- replaced shards become the dead blob p_retired, which is reclaimed after p_keep, but not before p_reclaim_delay.
+create or replace function replace_shards(
+    p_blob uuid, p_placement_version integer, p_data smallint, p_parity smallint, p_unit_bytes integer,
+    p_placement bytea, p_strays bytea, p_oldest timestamptz, p_newest timestamptz, p_commit_age interval,
+    p_retired uuid, p_keep interval, p_reclaim_delay interval
+) returns text
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+declare
+    nothing bytea := decode(repeat('00', 32), 'hex');
+    known blob;
+    same_coding boolean;
+    merged bytea;
+    retired bytea;
+    is_valid boolean;
+    refusal text;
+    due timestamptz := clock_timestamp() + greatest(p_keep, p_reclaim_delay);
+begin
+    select * into known from blob where blob_id = p_blob for update;
+    if not found or known.state <> 1 then
+        return 'LOST';
+    end if;
+    same_coding := (known.data, known.parity, known.unit_bytes) = (p_data, p_parity, p_unit_bytes);
+    select string_agg(slot, '' order by at),
+        (same_coding or bool_and(slot <> nothing))
+            and count(*) filter (where slot <> nothing) = count(distinct substr(slot, 1, 16)) filter (where slot <> nothing)
+    into merged, is_valid
+    from (
+        select at, case when same_coding and substr(p_placement, at + 1, 32) = nothing
+            then substr(known.placement, at + 1, 32) else substr(p_placement, at + 1, 32) end as slot
+        from generate_series(0, length(p_placement) - 32, 32) as at
+    ) as slots;
+    if same_coding and merged = known.placement then
+        return 'OK';
+    elsif known.placement_version <> p_placement_version then
+        return 'LOST';
+    elsif not is_valid then
+        return 'INVALID_ARGUMENT';
+    end if;
+    refusal := check_id_ages(p_oldest, p_newest, p_commit_age);
+    if refusal is not null then
+        return refusal;
+    end if;
+    update blob set
+        data = p_data, parity = p_parity, unit_bytes = p_unit_bytes, placement = merged,
+        placement_version = placement_version + 1,
+        repair_noted = null
+    where blob_id = p_blob;
+    perform record_stray_shards(p_blob, p_strays);
+
+    -- A shard that is anywhere in the new placement is never retired.
+    select string_agg(case when position(slot in merged) > 0 then nothing else slot end, '' order by at) into retired
+    from generate_series(0, length(known.placement) - 32, 32) as at, substr(known.placement, at + 1, 32) as slot;
+    insert into blob (blob_id, length, born, dead_at, refs, unit_bytes, data, parity, state, placement)
+    values (p_retired, known.length, clock_timestamp(), due - p_reclaim_delay, 0, known.unit_bytes, known.data,
+        known.parity, 2, retired);
+    -- The ids of these shards are not derived from p_retired. Without these rows, the sweep would delete them early, and
+    -- count them as signs of a catalogue that lost rows.
+    insert into stray_shard (shard_id, drive_id, blob_id)
+    select encode(substr(slot, 17, 16), 'hex')::uuid, encode(substr(slot, 1, 16), 'hex')::uuid, p_retired
+    from generate_series(0, length(retired) - 32, 32) as at, substr(retired, at + 1, 32) as slot
+    where slot <> nothing
+    on conflict (shard_id, drive_id) do update set blob_id = excluded.blob_id;
+    insert into outbox (type, subject, due) values (task_type('RECLAIM_BLOB'), p_retired::text, due);
+    return 'OK';
+end $$;
+
 -- Puts a repair task into the outbox, at most one per blob within p_quiet. A successful swap_shard allows the next one
 -- at once.
 create or replace function note_damage(p_blob uuid, p_quiet interval) returns void

@@ -25,6 +25,7 @@ import picocli.CommandLine.Command;
             AppPolicyCommands.class,
             TaskCommands.class,
             NodeCommands.class,
+            RebalanceCommands.class,
             AdminBucketCommands.class,
             ReplicationCommands.class,
             AdministratorCommands.class,

@@ -1,13 +1,16 @@
 package dev.anvil.cli.local;
 
 import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.RebalancingText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.NodeInfo;
+import dev.anvil.client.Rebalancing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The state of an instance on this machine. */
 record InstanceStatus(
@@ -29,6 +32,7 @@ record InstanceStatus(
         int toleratedLosses,
         int toleratedNodeLosses,
         String coder,
+        @Nullable Rebalancing rebalancing,
         List<String> warnings) {
     /** The erasure coding scheme if no drive is known. */
     static final String UNKNOWN = "unknown";
@@ -81,6 +85,7 @@ record InstanceStatus(
                 0,
                 0,
                 "",
+                null,
                 warning.stream().toList());
     }
 
@@ -122,6 +127,9 @@ record InstanceStatus(
                 .row("region", region)
                 .row("scheme", scheme + tolerance())
                 .row("coder", withAdvice(coder));
+        if (rebalancing != null) {
+            summary.row("rebalancing", RebalancingText.of(rebalancing));
+        }
         warnings.forEach(warning -> summary.row("WARNING", warning));
         nodes.stream()
                 .filter(NodeInfo::hasUnreachableDrives)

@@ -7,6 +7,7 @@ import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.instance.SupervisorPidFile;
+import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.GatewayConnection;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Determines the state of an instance: its data folder shows whether it runs, and its gateway reports the cluster. */
@@ -47,7 +49,7 @@ final class InstanceStatusReader {
         // A node without a gateway cannot report the cluster, and one without an access key cannot be asked.
         boolean hasView = env.get(InstanceVariableNames.ENDPOINT).isPresent()
                 && env.get(InstanceVariableNames.ACCESS_KEY_ID).isPresent();
-        Optional<ClusterInfo> view = hasView ? fetchView() : Optional.empty();
+        Optional<ClusterInfo> view = hasView ? fetch(AdminServiceClient::clusterView) : Optional.empty();
         List<InstanceStatus.Drive> drives =
                 view.map(InstanceStatusReader::drives).orElse(List.of());
         Optional<FailureTolerance> tolerance = view.flatMap(cluster -> FailureTolerance.of(cluster.nodes()));
@@ -75,6 +77,7 @@ final class InstanceStatusReader {
                 tolerance.map(FailureTolerance::drives).orElse(0),
                 tolerance.map(FailureTolerance::nodes).orElse(0),
                 health.coder(),
+                view.flatMap(_ -> fetch(AdminServiceClient::rebalancing)).orElse(null),
                 Stream.concat(view.map(ClusterInfo::warnings).orElse(List.of()).stream(), health.warnings().stream())
                         .toList());
     }
@@ -85,9 +88,9 @@ final class InstanceStatusReader {
                 .orElse(Instant.EPOCH);
     }
 
-    private Optional<ClusterInfo> fetchView() {
+    private <T> Optional<T> fetch(Function<AdminServiceClient, T> call) {
         try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
-            return Optional.of(server.administration().clusterView());
+            return Optional.of(call.apply(server.administration()));
         } catch (StatusRuntimeException _) {
             return Optional.empty();
         }

@@ -57,6 +57,7 @@ class InstanceStatusTest {
                 losses,
                 0,
                 "ISA-L",
+                null,
                 List.of());
     }
 }

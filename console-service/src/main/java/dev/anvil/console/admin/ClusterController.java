@@ -4,12 +4,14 @@ import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
+import dev.anvil.client.Rebalancing;
 import dev.anvil.client.TaskCounts;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletResponse;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import org.springframework.http.HttpStatus;
@@ -104,6 +106,21 @@ final class ClusterController {
         model.addAttribute("repairs", ProgressEstimate.of(clock.instant(), since, first, left));
         model.addAttribute("failed", ClusterHealthFinding.count(tasks, "repair-blob", "dead-letter"));
         return "admin/progress :: repairs";
+    }
+
+    @GetMapping("/admin/cluster/rebalancing")
+    String rebalancing(ConsoleSession session, Model model) {
+        Rebalancing rebalancing = client.administration(session).rebalancing();
+        model.addAttribute("rebalancing", rebalancing);
+        model.addAttribute("remaining", Duration.ofSeconds(rebalancing.remainingSeconds()));
+        return "admin/progress :: rebalancing";
+    }
+
+    @PostMapping("/admin/cluster/rebalancing")
+    String pauseRebalancing(@RequestParam boolean paused, ConsoleSession session, HttpServletResponse response) {
+        Rebalancing _ = client.administration(session).pauseRebalancing(paused);
+        Notice.success(response, paused ? "Rebalancing was paused" : "Rebalancing was resumed");
+        return "redirect:/admin/cluster";
     }
 
     /** The number of shards on a node. Counting them reads the metadata of all objects, so pages ask for it rarely. */

@@ -41,6 +41,9 @@ public final class ContentReader {
     private static final Logger LOG = LoggerFactory.getLogger(ContentReader.class);
     private static final int MAX_PROBED_BLOBS = 8;
 
+    /** How often a read follows the shards of one blob. During a slow read, they can be rewritten and then moved. */
+    private static final int MAX_LAYOUT_CHANGES = 4;
+
     private final BlobReader reader;
     private final ObjectCatalogue objects;
     private final DamageListener damageListener;
@@ -157,22 +160,24 @@ public final class ContentReader {
     }
 
     private void read(PartLayout part, @Nullable DataKey key, Progress progress) throws IOException {
-        try {
-            readRest(part, part.blob(), key, progress);
-        } catch (TooFewShardsException e) {
-            BlobStatus.Known status = lookUpAgain(part.blob(), e).orElseThrow(() -> unreadable(e));
-            BlobLayout current = status.layout();
-            if (current.equals(part.blob())) {
-                throw status instanceof BlobStatus.Live && e.isLost() ? lost(current, e) : unreadable(e);
-            }
-            LOG.info(
-                    "Shards of a blob were moved during a read: blob {}, continuing at byte {}",
-                    current.blob(),
-                    progress.next);
+        BlobLayout layout = part.blob();
+        for (int changes = 0; ; changes++) {
             try {
-                readRest(part, current, key, progress);
-            } catch (TooFewShardsException again) {
-                throw unreadable(again);
+                readRest(part, layout, key, progress);
+                return;
+            } catch (TooFewShardsException e) {
+                if (changes == MAX_LAYOUT_CHANGES) {
+                    throw unreadable(e);
+                }
+                BlobStatus.Known status = lookUpAgain(layout, e).orElseThrow(() -> unreadable(e));
+                if (status.layout().equals(layout)) {
+                    throw status instanceof BlobStatus.Live && e.isLost() ? lost(layout, e) : unreadable(e);
+                }
+                layout = status.layout();
+                LOG.info(
+                        "Shards of a blob were moved during a read: blob {}, continuing at byte {}",
+                        layout.blob(),
+                        progress.next);
             }
         }
     }
@@ -206,7 +211,7 @@ public final class ContentReader {
         }
     }
 
-    /** Returns the current layout of the blob, because a repair may have moved its shards. */
+    /** Returns the current layout of the blob, because workers may have moved its shards or changed its scheme. */
     private Optional<BlobStatus.Known> lookUpAgain(BlobLayout blob, TooFewShardsException failure) {
         return failure.damages().stream().anyMatch(ShardDamage::isLoss)
                 ? Optional.ofNullable(objects.layouts(List.of(blob.blob())).get(blob.blob()))

@@ -13,6 +13,7 @@ import dev.anvil.metadata.v1.BucketCatalogueGrpc.BucketCatalogueBlockingStub;
 import dev.anvil.metadata.v1.GetTenantRequest;
 import dev.anvil.metadata.v1.KeyRingGrpc;
 import dev.anvil.metadata.v1.KeyRingGrpc.KeyRingBlockingStub;
+import dev.anvil.metadata.v1.RebalancingCatalogueGrpc;
 import dev.anvil.metadata.v1.RecentTrafficGrpc;
 import dev.anvil.metadata.v1.RecentTrafficGrpc.RecentTrafficBlockingStub;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
@@ -106,6 +107,10 @@ final class AdminBackendClients implements AutoCloseable {
 
     BlobCatalogueBlockingStub blobs() {
         return withAuditActor(BlobCatalogueGrpc.newBlockingStub(metadata));
+    }
+
+    RebalancingCatalogueGrpc.RebalancingCatalogueBlockingStub rebalancing() {
+        return withAuditActor(RebalancingCatalogueGrpc.newBlockingStub(metadata));
     }
 
     /** Counting shards scans the whole catalogue, so it has a longer deadline. */

@@ -194,6 +194,13 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
                 r -> backends.blobs().findObjectsOfBlobs(r));
         methods.view(AdminServiceGrpc.getVerifyDriveMethod(), r -> orphanedShardFinder.findPage(r, backends.blobs()));
 
+        methods.view(
+                AdminServiceGrpc.getGetRebalancingMethod(),
+                r -> backends.rebalancing().getRebalancing(r));
+        methods.change(
+                AdminServiceGrpc.getPauseRebalancingMethod(),
+                r -> backends.rebalancing().pauseRebalancing(r));
+
         methods.view(AdminServiceGrpc.getListKeysMethod(), r -> backends.keys().listKeys(r));
         methods.change(
                 AdminServiceGrpc.getRotateKeysMethod(), r -> backends.keys().rotateKeys(r));

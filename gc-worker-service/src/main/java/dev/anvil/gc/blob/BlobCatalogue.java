@@ -2,9 +2,11 @@ package dev.anvil.gc.blob;
 
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +36,18 @@ public interface BlobCatalogue {
      * @return false if the blob is no longer live, or its placement has changed since it was read
      */
     boolean swap(BlobId blob, int slot, int placementVersion, ShardPlacement replacement);
+
+    /**
+     * Records new shards instead of existing ones, which are then reclaimed.
+     *
+     * @param replacements some shards with the scheme of the blob, or all shards with another one
+     * @param keep the minimum time for which the replaced shards stay on their drives
+     * @return false if the blob is no longer live, or its placement has changed since it was read
+     */
+    boolean replace(BlobLayout replacements, int placementVersion, Duration keep);
+
+    /** Returns the first live blobs after {@code after} and up to {@code last}, ordered by id. */
+    List<BlobStatus.Live> liveBlobs(BlobId after, BlobId last, int limit);
 
     /** Returns the shards that are not referenced and are too old to become referenced. */
     Set<ShardId> garbage(DriveId drive, List<ShardId> shards);

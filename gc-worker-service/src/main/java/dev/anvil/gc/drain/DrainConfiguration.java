@@ -1,10 +1,10 @@
 package dev.anvil.gc.drain;
 
-import dev.anvil.blob.BlobRepairer;
 import dev.anvil.gc.audit.ShardPlacementClient;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.HealthyTargetDriveSelector;
 import dev.anvil.gc.lease.RetryDelay;
+import dev.anvil.gc.move.BlobMover;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.MembershipLink;
 import java.time.InstantSource;
@@ -24,13 +24,13 @@ class DrainConfiguration {
     DrainHandler drainHandler(
             ShardPlacementClient placements,
             BlobCatalogue catalogue,
-            BlobRepairer repairer,
+            BlobMover mover,
             MembershipLink membership,
             DrainingDrives draining,
             DrainSettings settings,
             RetryDelay retryDelay,
             InstantSource clock) {
-        ShardMover move = new ShardMover(catalogue, repairer, new HealthyTargetDriveSelector(membership::current));
+        ShardMover move = new ShardMover(catalogue, mover, new HealthyTargetDriveSelector(membership::current));
         return new DrainHandler(placements, move, draining, settings, retryDelay, clock);
     }
 

@@ -7,19 +7,15 @@ import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.RetryDelay;
 import dev.anvil.gc.lease.TaskHandler;
 import dev.anvil.gc.lease.TaskOutcome;
+import dev.anvil.gc.move.MoveResult;
+import dev.anvil.gc.move.ParallelMoves;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.task.TaskType;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,7 +71,7 @@ final class DrainHandler implements TaskHandler {
                         "moved " + moved + " shards, " + scan.notMoved + " could not be moved; one of them: "
                                 + scan.reason);
             }
-            if (scan.moved == 0) {
+            if (scan.moved == 0 && scan.changed == 0) {
                 LOG.info("Drive is drained: {} has no shards of objects", drive);
                 return new TaskOutcome.Done("moved " + moved + " shards; the drive has no shards left");
             }
@@ -88,6 +84,10 @@ final class DrainHandler implements TaskHandler {
         private final DriveId drive;
         private final LeaseCheck lease;
         private long moved;
+
+        /** Blobs that another change has altered. The next scan checks whether they still have a shard on the drive. */
+        private long changed;
+
         private long notMoved;
         private String reason = "";
         private boolean cancelled;
@@ -120,40 +120,20 @@ final class DrainHandler implements TaskHandler {
         }
 
         private void move(List<BlobId> blobs) throws InterruptedException {
-            Semaphore slots = new Semaphore(settings.concurrency());
-            List<Future<ShardMover.Result>> results = new ArrayList<>();
-            try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-                for (BlobId blob : blobs) {
-                    slots.acquire();
-                    results.add(threads.submit(() -> {
-                        try {
-                            lease.requireHeld();
-                            return move.moveFrom(drive, blob);
-                        } finally {
-                            slots.release();
-                        }
-                    }));
+            for (MoveResult result :
+                    ParallelMoves.run(blobs, settings.concurrency(), lease, blob -> move.moveFrom(drive, blob))) {
+                switch (result) {
+                    case MoveResult.Moved _ -> moved++;
+                    case MoveResult.Changed _ -> changed++;
+                    case MoveResult.Refused refused -> countFailure(refused.reason());
+                    case MoveResult.Failed failed -> countFailure(failed.reason());
                 }
-                for (Future<ShardMover.Result> result : results) {
-                    count(result.get());
-                }
-            } catch (ExecutionException e) {
-                if (e.getCause() instanceof RuntimeException failure) {
-                    throw failure;
-                }
-                throw new IllegalStateException("a move of drive " + drive + " failed unexpectedly", e);
             }
         }
 
-        private void count(ShardMover.Result result) {
-            switch (result) {
-                case ShardMover.Result.Moved _ -> moved++;
-                case ShardMover.Result.NothingToMove _ -> {}
-                case ShardMover.Result.NotMoved failure -> {
-                    notMoved++;
-                    reason = failure.reason();
-                }
-            }
+        private void countFailure(String failure) {
+            notMoved++;
+            reason = failure;
         }
     }
 }

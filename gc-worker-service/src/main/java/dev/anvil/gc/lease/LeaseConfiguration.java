@@ -18,15 +18,22 @@ class LeaseConfiguration {
         return RetryDelay.FOR_DRIVES;
     }
 
+    @Bean
+    UrgentWork urgentWork(InstantSource clock) {
+        return new UrgentWork(clock);
+    }
+
     @Bean(initMethod = "start")
     Worker worker(
             TaskQueueClient queue,
             List<TaskHandler> handlers,
             List<BatchHandler> batchHandlers,
+            UrgentWork urgentWork,
             WorkerSettings settings,
             InstantSource clock,
             MeterRegistry meters) {
-        return new Worker(queue, handlers, batchHandlers, settings, clock, new TaskMeters(meters));
+        List<TaskHandler> observed = handlers.stream().map(urgentWork::observe).toList();
+        return new Worker(queue, observed, batchHandlers, settings, clock, new TaskMeters(meters));
     }
 
     @Bean

@@ -47,12 +47,15 @@ public final class Worker implements AutoCloseable {
     private final TaskOutcomeReporter reporter;
     private final LeasedWork<List<Task>> work;
     /**
-     * Long tasks occupy at most half of the slots, so that urgent repairs and deletions do not wait for them. Drains
+     * Long tasks occupy about half of the slots at most, so that urgent repairs and deletions do not wait for them. Drains
      * have their own share, because an operator waits for them.
      */
     private final Semaphore drains;
 
     private final Semaphore scans;
+
+    /** Rebalancing can take weeks, so it has a place of its own. Its pace is defined for one task per worker. */
+    private final Semaphore rebalancing = new Semaphore(1);
 
     private final BackgroundTask poller;
     private volatile boolean stopping;
@@ -178,7 +181,8 @@ public final class Worker implements AutoCloseable {
         if (!task.type().isScan()) {
             return handler.handle(task, lease);
         }
-        Semaphore places = task.type() == TaskType.DRAIN ? drains : scans;
+        Semaphore places =
+                task.type() == TaskType.DRAIN ? drains : task.type() == TaskType.REBALANCE ? rebalancing : scans;
         if (!places.tryAcquire()) {
             return new TaskOutcome.Postponed(LONG_TASK_DELAY, "this worker is busy with other long tasks");
         }

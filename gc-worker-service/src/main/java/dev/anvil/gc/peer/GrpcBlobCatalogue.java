@@ -10,15 +10,19 @@ import dev.anvil.metadata.v1.BlobCatalogueGrpc.BlobCatalogueBlockingStub;
 import dev.anvil.metadata.v1.ClassifyShardsRequest;
 import dev.anvil.metadata.v1.DeletedShards;
 import dev.anvil.metadata.v1.ForgetShardsRequest;
+import dev.anvil.metadata.v1.ListLiveBlobsRequest;
 import dev.anvil.metadata.v1.LookUpBlobsRequest;
+import dev.anvil.metadata.v1.ReplaceShardsRequest;
 import dev.anvil.metadata.v1.SwapShardRequest;
 import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import io.grpc.Channel;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +85,30 @@ final class GrpcBlobCatalogue implements BlobCatalogue {
                 .setReplacement(BlobProtoConverter.message(replacement))
                 .build();
         return CatalogueCallExecutor.callOnce(() -> stub.swapShard(request).getSwapped());
+    }
+
+    /** The call is never repeated, so a refusal proves that the catalogue does not refer to the new shards. */
+    @Override
+    public boolean replace(BlobLayout replacements, int placementVersion, Duration keep) {
+        ReplaceShardsRequest request = ReplaceShardsRequest.newBuilder()
+                .setReplacements(BlobProtoConverter.message(replacements))
+                .setPlacementVersion(placementVersion)
+                .setKeepMillis(keep.toMillis())
+                .build();
+        return CatalogueCallExecutor.callOnce(() -> stub.replaceShards(request).getReplaced());
+    }
+
+    @Override
+    public List<BlobStatus.Live> liveBlobs(BlobId after, BlobId last, int limit) {
+        ListLiveBlobsRequest request = ListLiveBlobsRequest.newBuilder()
+                .setAfter(IdBytesConverter.of(after))
+                .setLast(IdBytesConverter.of(last))
+                .setLimit(limit)
+                .build();
+        return CatalogueCallExecutor.callOnce(() -> stub.listLiveBlobs(request)).getBlobsList().stream()
+                .map(blob ->
+                        new BlobStatus.Live(BlobProtoConverter.layout(blob.getLayout()), blob.getPlacementVersion()))
+                .toList();
     }
 
     @Override

@@ -93,10 +93,14 @@ final class GrpcTaskQueueClient implements TaskQueueClient, DrainTaskCreator {
 
     @Override
     public void request(DriveId drive) {
+        request(TaskType.DRAIN, drive.toString());
+    }
+
+    void request(TaskType type, String subject) {
         RequestTaskRequest request = RequestTaskRequest.newBuilder()
-                .setTypeValue(TaskType.DRAIN.number())
+                .setTypeValue(type.number())
                 .setRegion(region.value())
-                .setSubject(drive.toString())
+                .setSubject(subject)
                 .build();
         var _ = CatalogueCallExecutor.callOnce(() -> stub.requestTask(request));
     }

@@ -16,6 +16,7 @@ import dev.anvil.erasure.ErasureCoderFactory;
 import dev.anvil.gc.audit.DrivesInUseReporter;
 import dev.anvil.gc.blob.DrivesDeclaredLost;
 import dev.anvil.gc.expire.BucketContentsClient;
+import dev.anvil.gc.rebalance.RebalancingClient;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.ClusterView;
@@ -58,6 +59,11 @@ class WorkerPeerConfiguration {
     @Bean
     GrpcTaskQueueClient taskQueue(ManagedChannel metadataChannel, NodeId workerId, WorkerCatalogueSettings settings) {
         return new GrpcTaskQueueClient(metadataChannel, workerId, settings.regionName());
+    }
+
+    @Bean
+    RebalancingClient rebalancing(ManagedChannel metadataChannel, GrpcTaskQueueClient taskQueue) {
+        return new GrpcRebalancingClient(metadataChannel, taskQueue);
     }
 
     @Bean

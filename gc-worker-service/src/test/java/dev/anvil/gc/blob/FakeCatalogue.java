@@ -7,6 +7,7 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
+import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -30,6 +32,12 @@ public final class FakeCatalogue implements BlobCatalogue {
 
     /** Shards that are old enough to be garbage if nothing refers to them. */
     public final Set<ShardId> old = new HashSet<>();
+
+    /** For how long replaced shards were to be kept. */
+    public final Set<Duration> keepTimes = new HashSet<>();
+
+    /** Whether replacements are executed, but fail for the caller. */
+    public boolean losesAnswers;
 
     public static BlobLayout layout(RedundancyScheme scheme, Map<Integer, ShardPlacement> shards) {
         return new BlobLayout(BlobId.create(Instant.EPOCH), 1_000, scheme, 1_024, shards);
@@ -89,6 +97,35 @@ public final class FakeCatalogue implements BlobCatalogue {
         shards.put(slot, fresh);
         blobs.put(blob, new BlobStatus.Live(with(live.layout(), shards), placementVersion + 1));
         return true;
+    }
+
+    @Override
+    public boolean replace(BlobLayout replacements, int placementVersion, Duration keep) {
+        if (!(lookUp(replacements.blob()) instanceof BlobStatus.Live live)
+                || live.placementVersion() != placementVersion) {
+            return false;
+        }
+        Map<Integer, ShardPlacement> shards = new HashMap<>(
+                live.layout().scheme().equals(replacements.scheme())
+                        ? live.layout().shards()
+                        : Map.of());
+        shards.putAll(replacements.shards());
+        blobs.put(replacements.blob(), new BlobStatus.Live(with(replacements, shards), placementVersion + 1));
+        keepTimes.add(keep);
+        if (losesAnswers) {
+            throw new ServiceFailure(ServiceFailure.Kind.UNAVAILABLE, "NO_ANSWER", "the answer was lost");
+        }
+        return true;
+    }
+
+    @Override
+    public List<BlobStatus.Live> liveBlobs(BlobId after, BlobId last, int limit) {
+        return new TreeMap<>(blobs)
+                .subMap(after, false, last, true).values().stream()
+                        .filter(BlobStatus.Live.class::isInstance)
+                        .map(BlobStatus.Live.class::cast)
+                        .limit(limit)
+                        .toList();
     }
 
     @Override

@@ -3,10 +3,6 @@ package dev.anvil.gc.drain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.blob.BlobRepairer;
-import dev.anvil.blob.DamageListener;
-import dev.anvil.blob.ShardException;
-import dev.anvil.blob.ShardFailure;
 import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.queue.Task;
@@ -17,6 +13,7 @@ import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.LeaseLostException;
 import dev.anvil.gc.lease.RetryDelay;
 import dev.anvil.gc.lease.TaskOutcome;
+import dev.anvil.gc.move.FakeShardWrites;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -34,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
 class DrainHandlerTest {
@@ -44,13 +40,13 @@ class DrainHandlerTest {
     private final FakeCatalogue catalogue = new FakeCatalogue();
     private final List<DriveId> drives = new ArrayList<>();
     private final Set<DriveId> draining = new HashSet<>();
-    private final Set<DriveId> refusing = ConcurrentHashMap.newKeySet();
+    private final FakeShardWrites writes = new FakeShardWrites();
     private Runnable afterPage = () -> {};
     private final DrainHandler handler = new DrainHandler(
             new FakePlacements(),
             new ShardMover(
                     catalogue,
-                    new FakeRepairer(),
+                    writes.mover(catalogue),
                     (_, others) -> drives.stream()
                             .filter(drive -> !draining.contains(drive) && !others.contains(drive))
                             .toList()),
@@ -113,7 +109,7 @@ class DrainHandlerTest {
     @Test
     void skipsTargetDrivesThatRefuse() throws InterruptedException {
         BlobLayout blob = store(0, 1, 2);
-        refusing.add(drives.get(3));
+        writes.refusing.add(drives.get(3));
 
         assertThat(handler.handle(task(), HELD)).isInstanceOf(TaskOutcome.Done.class);
 
@@ -200,21 +196,6 @@ class DrainHandlerTest {
         @Override
         public void noteSeenEpoch(DriveId drive, long epoch) {
             throw new AssertionError("unexpected report of an epoch");
-        }
-    }
-
-    private final class FakeRepairer implements BlobRepairer {
-        @Override
-        public ShardPlacement rebuild(BlobLayout blob, int slot, DriveId target, DamageListener damage) {
-            throw new AssertionError("shards that are moved must be copied, not reconstructed");
-        }
-
-        @Override
-        public ShardPlacement move(BlobLayout blob, int slot, DriveId target, DamageListener damage) {
-            if (refusing.contains(target)) {
-                throw new ShardException(ShardFailure.UNREACHABLE, "full");
-            }
-            return new ShardPlacement(target, ShardId.create(now));
         }
     }
 }

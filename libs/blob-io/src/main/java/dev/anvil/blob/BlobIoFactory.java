@@ -11,6 +11,7 @@ public final class BlobIoFactory {
     private final BlobWriter writer;
     private final BlobReader reader;
     private final BlobRepairer repairer;
+    private final BlobRewriter rewriter;
     private final BlobIoStatistics statistics = new BlobIoStatistics();
 
     /** @param buffers the buffer pool, which is shared with the drives */
@@ -29,9 +30,11 @@ public final class BlobIoFactory {
                 new HedgeBudget(),
                 new SlowDrives(),
                 statistics);
-        this.writer = new BlobWriter(new SharedWriteComponents(drives, coding, settings, buffers, statistics));
+        SharedWriteComponents writing = new SharedWriteComponents(drives, coding, settings, buffers, statistics);
+        this.writer = new BlobWriter(writing);
         this.reader = new BlobReader(reading);
         this.repairer = new StripedRepairer(reading, clock);
+        this.rewriter = new StripedRewriter(reader, writer, writing, clock);
     }
 
     public BlobWriter writer() {
@@ -44,6 +47,10 @@ public final class BlobIoFactory {
 
     public BlobRepairer repairer() {
         return repairer;
+    }
+
+    public BlobRewriter rewriter() {
+        return rewriter;
     }
 
     public BlobIoStatistics statistics() {

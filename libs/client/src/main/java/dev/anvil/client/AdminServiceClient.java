@@ -25,6 +25,7 @@ import dev.anvil.metadata.v1.DeleteSettingRequest;
 import dev.anvil.metadata.v1.DeleteTenantRequest;
 import dev.anvil.metadata.v1.GetAppRequest;
 import dev.anvil.metadata.v1.GetBucketUsageRequest;
+import dev.anvil.metadata.v1.GetRebalancingRequest;
 import dev.anvil.metadata.v1.GetSweepStateRequest;
 import dev.anvil.metadata.v1.GetTaskRequest;
 import dev.anvil.metadata.v1.GetTenantRequest;
@@ -47,6 +48,7 @@ import dev.anvil.metadata.v1.ListTasksResponse;
 import dev.anvil.metadata.v1.ListTenantsRequest;
 import dev.anvil.metadata.v1.ListTenantsResponse;
 import dev.anvil.metadata.v1.LookUpBucketRequest;
+import dev.anvil.metadata.v1.PauseRebalancingRequest;
 import dev.anvil.metadata.v1.Policy;
 import dev.anvil.metadata.v1.PolicyRequest;
 import dev.anvil.metadata.v1.PutReplicationRequest;
@@ -455,6 +457,17 @@ public final class AdminServiceClient {
         RotateKeysResponse response = stub.withDeadlineAfter(KEYS_DEADLINE_SECONDS, TimeUnit.SECONDS)
                 .rotateKeys(RotateKeysRequest.getDefaultInstance());
         return new EncryptionKeyRotationResult(response.getKeyId(), response.getChanged());
+    }
+
+    public Rebalancing rebalancing() {
+        return Rebalancing.of(withDeadline().getRebalancing(GetRebalancingRequest.getDefaultInstance()));
+    }
+
+    /** Pauses the rebalancing, or resumes it. */
+    public Rebalancing pauseRebalancing(boolean paused) {
+        return Rebalancing.of(withDeadline()
+                .pauseRebalancing(
+                        PauseRebalancingRequest.newBuilder().setPaused(paused).build()));
     }
 
     public SweepState sweepState() {

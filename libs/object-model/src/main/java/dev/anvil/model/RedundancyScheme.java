@@ -57,6 +57,11 @@ public record RedundancyScheme(int data, int parity) {
         return data + parity;
     }
 
+    /** Returns the size of each shard of a blob of this length. */
+    public long shardBytes(long blobLength) {
+        return Math.ceilDiv(blobLength, data);
+    }
+
     public boolean isCopies() {
         return data == 1;
     }

@@ -4,7 +4,8 @@
  * a blob never share a drive.
  *
  * <p>Placement decides only where <em>new</em> shards go. The catalogue records where existing shards lie, so an
- * outdated or wrong view costs balance, never data.
+ * outdated or wrong view costs balance, never data. {@link dev.anvil.placement.RebalancePlanner} decides which existing
+ * shards move.
  */
 @NullMarked
 package dev.anvil.placement;

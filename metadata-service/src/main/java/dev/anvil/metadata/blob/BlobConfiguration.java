@@ -20,4 +20,9 @@ class BlobConfiguration {
     Blobs blobs(RegionalDatabase database, ShardAgeSettings settings) {
         return new Blobs(database, settings);
     }
+
+    @Bean
+    RebalancingPasses rebalancingPasses(RegionalDatabase database) {
+        return new RebalancingPasses(database);
+    }
 }

@@ -4,6 +4,7 @@ import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
@@ -13,6 +14,7 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -147,6 +149,45 @@ public final class Blobs {
         }
         RefusalReason.throwUnlessOk(outcome);
         return true;
+    }
+
+    /**
+     * Replaces shards, if the blob is live and its placement has not changed. The replaced shards become a dead blob
+     * with a new id, so they are reclaimed and not swept. If this returns false, the new shards are garbage.
+     *
+     * @param replacements the new shards: some of them with the scheme of the blob, or all with another one
+     * @param keep how long the replaced shards stay, if this is longer than {@link #reclaimDelay()}
+     */
+    public boolean replaceShards(BlobLayout replacements, int placementVersion, Duration keep) {
+        Instant created = replacements.shards().values().stream()
+                .map(shard -> shard.shard().createdAt())
+                .findAny()
+                .orElseThrow(() -> ServiceFailure.invalid("no new shards are given for blob " + replacements.blob()));
+        Map<String, @Nullable Object> parameters = new HashMap<>();
+        new BlobSqlParameters(settings).put(parameters, replacements, null);
+        parameters.put("version", placementVersion);
+        parameters.put("retired", BlobId.create(created).value());
+        parameters.put("keep", BlobSqlParameters.interval(keep));
+        String outcome = database.statement(
+                jdbc -> jdbc.sql("""
+                        select replace_shards(:blob, :version, :data::smallint, :parity::smallint, :unitBytes,
+                            :placement, :strays, :oldest, :newest, :commitAge::interval,
+                            :retired, :keep::interval, :reclaimDelay::interval)""").params(parameters).query(String.class).single());
+        if ("LOST".equals(outcome)) {
+            return false;
+        }
+        RefusalReason.throwUnlessOk(outcome);
+        return true;
+    }
+
+    /** The live blobs after {@code after} and up to {@code last}, ordered by id. */
+    public List<BlobStatus> liveBlobs(BlobId after, BlobId last, int limit) {
+        return database.statement(jdbc -> jdbc.sql("""
+                        select state, placement_version, pack_blob(blob) as packed from blob
+                        where state = 1 and blob_id > ? and blob_id <= ? order by blob_id limit ?""")
+                .params(after.value(), last.value(), limit)
+                .query((row, _) -> status(row))
+                .list());
     }
 
     /** Records that a shard of the blob is missing or corrupt, which schedules a repair. */

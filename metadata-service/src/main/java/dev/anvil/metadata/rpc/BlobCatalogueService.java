@@ -25,6 +25,8 @@ import dev.anvil.metadata.v1.ForgetShardsResponse;
 import dev.anvil.metadata.v1.GetSweepStateRequest;
 import dev.anvil.metadata.v1.HoldBlobsRequest;
 import dev.anvil.metadata.v1.HoldBlobsResponse;
+import dev.anvil.metadata.v1.ListLiveBlobsRequest;
+import dev.anvil.metadata.v1.ListLiveBlobsResponse;
 import dev.anvil.metadata.v1.ListPlacementsRequest;
 import dev.anvil.metadata.v1.ListPlacementsResponse;
 import dev.anvil.metadata.v1.LookUpBlobsRequest;
@@ -35,6 +37,8 @@ import dev.anvil.metadata.v1.NoteDamageRequest;
 import dev.anvil.metadata.v1.NoteDamageResponse;
 import dev.anvil.metadata.v1.NoteSeenEpochRequest;
 import dev.anvil.metadata.v1.ObjectOfBlobs;
+import dev.anvil.metadata.v1.ReplaceShardsRequest;
+import dev.anvil.metadata.v1.ReplaceShardsResponse;
 import dev.anvil.metadata.v1.ResumeSweepRequest;
 import dev.anvil.metadata.v1.SwapShardRequest;
 import dev.anvil.metadata.v1.SwapShardResponse;
@@ -46,6 +50,7 @@ import dev.anvil.model.ShardId;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.message.UuidBytes;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -113,6 +118,28 @@ final class BlobCatalogueService extends BlobCatalogueGrpc.BlobCatalogueImplBase
                 read(request.getReplacement(), BlobProtoConverter::shard));
         UnaryResponseSender.send(
                 observer, SwapShardResponse.newBuilder().setSwapped(swapped).build());
+    }
+
+    @Override
+    public void replaceShards(ReplaceShardsRequest request, StreamObserver<ReplaceShardsResponse> observer) {
+        boolean replaced = blobs.replaceShards(
+                read(request.getReplacements(), BlobProtoConverter::layout),
+                request.getPlacementVersion(),
+                Duration.ofMillis(request.getKeepMillis()));
+        UnaryResponseSender.send(
+                observer,
+                ReplaceShardsResponse.newBuilder().setReplaced(replaced).build());
+    }
+
+    @Override
+    public void listLiveBlobs(ListLiveBlobsRequest request, StreamObserver<ListLiveBlobsResponse> observer) {
+        ListLiveBlobsResponse.Builder response = ListLiveBlobsResponse.newBuilder();
+        blobs.liveBlobs(
+                        read(request.getAfter(), IdBytesConverter::blob),
+                        read(request.getLast(), IdBytesConverter::blob),
+                        ClampedPageSize.of(request.getLimit(), MAX_PLACEMENTS))
+                .forEach(blob -> response.addBlobs(BlobProtoConverter.message(blob)));
+        UnaryResponseSender.send(observer, response.build());
     }
 
     @Override

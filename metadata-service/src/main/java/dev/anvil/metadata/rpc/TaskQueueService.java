@@ -33,6 +33,7 @@ import dev.anvil.metadata.v1.RetryTaskRequest;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.task.RebalanceRangeId;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Context;
@@ -148,20 +149,19 @@ final class TaskQueueService extends TaskQueueGrpc.TaskQueueImplBase {
     @Override
     public void requestTask(RequestTaskRequest request, StreamObserver<RequestTaskResponse> observer) {
         TaskType type = TaskProtoConverter.type(request.getType());
-        switch (type) {
-            case DRAIN, SWEEP_DRIVE -> {
-                boolean added = queue.request(
-                        request.getRegion().isEmpty() ? ownRegion : read(request.getRegion(), RegionName::new),
-                        type,
-                        read(request.getSubject(), DriveId::parse).toString());
-                UnaryResponseSender.send(
-                        observer,
-                        RequestTaskResponse.newBuilder().setAdded(added).build());
-            }
+        String subject = switch (type) {
+            case DRAIN, SWEEP_DRIVE ->
+                read(request.getSubject(), DriveId::parse).toString();
+            case REBALANCE ->
+                read(request.getSubject(), RebalanceRangeId::parse).toString();
             case RECLAIM_BLOB, REPAIR_BLOB, EXPIRE, UNKNOWN ->
                 throw ServiceFailure.invalid("a task of type " + request.getType()
                         + " cannot be requested, because Anvil creates it after changes");
-        }
+        };
+        boolean added = queue.request(
+                request.getRegion().isEmpty() ? ownRegion : read(request.getRegion(), RegionName::new), type, subject);
+        UnaryResponseSender.send(
+                observer, RequestTaskResponse.newBuilder().setAdded(added).build());
     }
 
     @Override

@@ -230,7 +230,7 @@ final class TaskRows {
         return jdbc.sql("""
                         insert into task (type, priority, region, subject, due, created)
                         values (?, ?, ?, ?, now(), now())
-                        on conflict (region, type, subject) where type in (6, 7) and outbox_id is null
+                        on conflict (region, type, subject) where type in (6, 7, 8) and outbox_id is null
                         do update set state = 'PENDING', attempts = 0, due = now() where task.state = 'DEAD_LETTER'""")
                         .params(type.number(), type.priority().number(), region.value(), subject)
                         .update()

@@ -27,6 +27,7 @@ class VersionedMigrationsTest {
                     "ace0a542489a0294e114944930acc4813c7ee1d4e00dfbcf3c7376b89a8a5132"),
             entry("global/V6__settings.sql", "144fe8dbe16481a4a79ee829f1a244aa60a279677e499379aae624fe478d1c37"),
             entry("global/V7__deleted_buckets.sql", "b84e009955b9ff0fc47543c25a7c6643bc31be0902acdf3edf3c4b1e88a882da"),
+            entry("global/V8__rebalance_tasks.sql", "5b853e2ebb238b41899a1419590c43d95ab89a98b3b19c0ffbe28c0efff971ce"),
             entry("regional/V1__tables.sql", "b58eaef4669d7bb6c0a1c8895d75be66d094cc9b6650979442fb1ee48d77bda6"),
             entry("regional/V2__replication.sql", "abea57b39ec2c67a1d1fa3572dee47d1ce914737c079a808a7f9c4bd02900ed8"),
             entry("regional/V3__events.sql", "3eab345d4ac25217ce7ac2e26edac89d75a01826f30de8b871e7d5de019c9797"),
@@ -37,7 +38,8 @@ class VersionedMigrationsTest {
             entry(
                     "regional/V6__restored_versions.sql",
                     "09b49483b1f22f1a038ed2235901088a4b276b39ba2a327b2d97b02877b02c50"),
-            entry("regional/V7__history.sql", "b9d9e5ebd57a4734ff7d67dce58cf022502bb42d1da0c0c4260d3bf2de089213"));
+            entry("regional/V7__history.sql", "b9d9e5ebd57a4734ff7d67dce58cf022502bb42d1da0c0c4260d3bf2de089213"),
+            entry("regional/V8__rebalancing.sql", "0b87b535e8ebb4ad8130b6ba437d4acec1391ec5125bb8f9d450084cea614261"));
 
     @Test
     void noMigrationWasEdited() throws IOException {

@@ -259,7 +259,7 @@ final class DriveOpener implements AutoCloseable {
                     superblock.drive(),
                     folder,
                     drive.status().shards());
-            return new LocalDrive.Open(folder, drive);
+            return new LocalDrive.Open(folder, drive, SharedFileSystemDetector.diskId(folder, node));
         } catch (IOException | RuntimeException e) {
             return refused(folder, knownId, e);
         }

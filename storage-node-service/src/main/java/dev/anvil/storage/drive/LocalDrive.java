@@ -9,8 +9,12 @@ import java.util.Optional;
 public sealed interface LocalDrive {
     Path folder();
 
-    /** An open drive, which may have failed since. */
-    record Open(Path folder, Drive drive) implements LocalDrive {
+    /**
+     * An open drive, which may have failed since.
+     *
+     * @param diskId identifies the file system of the folder in the cluster
+     */
+    record Open(Path folder, Drive drive, long diskId) implements LocalDrive {
         public DriveId id() {
             return drive.superblock().drive();
         }

@@ -1,5 +1,9 @@
 package dev.anvil.storage.drive;
 
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.model.NodeId;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +12,8 @@ import java.util.Optional;
 
 /** Detects drives that are folders of the same file system, as on a laptop, and therefore share its free space. */
 final class SharedFileSystemDetector {
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
     private SharedFileSystemDetector() {}
 
     /** How many of the drives are on the same file system as the given one; 1 if this is unknown. */
@@ -31,6 +37,25 @@ final class SharedFileSystemDetector {
             return Optional.of(Files.getAttribute(folder, "unix:dev"));
         } catch (IOException | UnsupportedOperationException _) {
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Identifies the file system among those of all machines. On Linux, all nodes and containers of a machine get the
+     * same id for it; elsewhere only the drives of one node do.
+     */
+    static long diskId(Path folder, NodeId node) {
+        return device(folder)
+                .map(device -> UUID.nameUUIDFromBytes((machine(node) + " " + device).getBytes(StandardCharsets.UTF_8))
+                        .getMostSignificantBits())
+                .orElse(DriveView.UNKNOWN_DISK);
+    }
+
+    private static String machine(NodeId node) {
+        try {
+            return Files.readString(BOOT_ID);
+        } catch (IOException _) {
+            return node.toString();
         }
     }
 }

@@ -1,9 +1,11 @@
 package dev.anvil.cluster;
 
+import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.NodeInfo;
+import dev.anvil.client.Rebalancing;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -145,6 +147,18 @@ final class ClusterNode implements Suite {
         return server().administration().nodeShards(nodeId).stream()
                 .mapToLong(DriveShardCount::shards)
                 .sum();
+    }
+
+    AdminServiceClient administration() {
+        return server().administration();
+    }
+
+    Rebalancing rebalancing() {
+        return server().administration().rebalancing();
+    }
+
+    void pauseRebalancing(boolean paused) {
+        var _ = server().administration().pauseRebalancing(paused);
     }
 
     private GatewayConnection server() {

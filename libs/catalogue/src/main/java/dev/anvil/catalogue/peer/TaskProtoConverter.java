@@ -48,6 +48,7 @@ public final class TaskProtoConverter {
             case TASK_TYPE_EXPIRE -> TaskType.EXPIRE;
             case TASK_TYPE_DRAIN -> TaskType.DRAIN;
             case TASK_TYPE_SWEEP_DRIVE -> TaskType.SWEEP_DRIVE;
+            case TASK_TYPE_REBALANCE -> TaskType.REBALANCE;
             case TASK_TYPE_UNSPECIFIED, UNRECOGNIZED -> TaskType.UNKNOWN;
         };
     }

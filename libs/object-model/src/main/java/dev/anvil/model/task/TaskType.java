@@ -10,6 +10,7 @@ public enum TaskType {
     EXPIRE(4, TaskPriority.BACKGROUND, true),
     DRAIN(6, TaskPriority.ORDINARY, true),
     SWEEP_DRIVE(7, TaskPriority.BACKGROUND, true),
+    REBALANCE(8, TaskPriority.BACKGROUND, true),
     /** A type of a later release. */
     UNKNOWN(0, TaskPriority.ORDINARY, false);
 
@@ -38,7 +39,7 @@ public enum TaskType {
         return priority;
     }
 
-    /** Returns whether a task scans a whole drive or bucket, which can take hours. */
+    /** Returns whether a task scans a whole drive, bucket or range of blobs, which can take hours. */
     public boolean isScan() {
         return scan;
     }

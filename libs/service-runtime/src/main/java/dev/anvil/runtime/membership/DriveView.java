@@ -2,9 +2,15 @@ package dev.anvil.runtime.membership;
 
 import dev.anvil.model.DriveId;
 
-/** A drive as announced by its node. A drive that is not writable still serves reads. */
+/**
+ * A drive as announced by its node. A drive that is not writable still serves reads.
+ *
+ * @param diskId equal for drives that are folders of the same file system, or {@link #UNKNOWN_DISK}
+ */
 public record DriveView(
-        DriveId id, long capacityBytes, long usedBytes, boolean writable, boolean readable, Space space) {
+        DriveId id, long capacityBytes, long usedBytes, boolean writable, boolean readable, long diskId, Space space) {
+    public static final long UNKNOWN_DISK = 0;
+
     /**
      * The space that new shards can use.
      *
@@ -22,11 +28,11 @@ public record DriveView(
 
     /** For a drive that has its file system to itself. */
     public DriveView(DriveId id, long capacityBytes, long usedBytes, boolean writable, boolean readable) {
-        this(id, capacityBytes, usedBytes, writable, readable, new Space(Math.max(0, capacityBytes - usedBytes), 0));
+        this(id, capacityBytes, usedBytes, writable, readable, UNKNOWN_DISK, new Space(Math.max(0, capacityBytes - usedBytes), 0));
     }
 
     /** Returns whether the drives differ only in their usage, which changes constantly and is not urgent. */
     public boolean differsOnlyInUse(DriveView other) {
-        return equals(new DriveView(other.id, other.capacityBytes, usedBytes, other.writable, other.readable, space));
+        return equals(new DriveView(other.id, other.capacityBytes, usedBytes, other.writable, other.readable, other.diskId, space));
     }
 }

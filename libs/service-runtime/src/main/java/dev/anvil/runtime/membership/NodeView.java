@@ -5,7 +5,11 @@ import dev.anvil.runtime.setting.HostPort;
 import java.time.Instant;
 import java.util.List;
 
-/** A node in the view. */
+/**
+ * A node in the view.
+ *
+ * @param unreachable whether other members have tested the address of this storage node, and none reached it
+ */
 public record NodeView(
         NodeId id,
         NodeRole role,
@@ -13,8 +17,20 @@ public record NodeView(
         String zone,
         NodeState state,
         Instant since,
-        List<DriveView> drives) {
+        List<DriveView> drives,
+        boolean unreachable) {
     public NodeView {
         drives = List.copyOf(drives);
+    }
+
+    public NodeView(
+            NodeId id,
+            NodeRole role,
+            HostPort address,
+            String zone,
+            NodeState state,
+            Instant since,
+            List<DriveView> drives) {
+        this(id, role, address, zone, state, since, drives, false);
     }
 }

@@ -26,6 +26,7 @@ import dev.anvil.metadata.v1.DeleteSettingRequest;
 import dev.anvil.metadata.v1.DeleteTenantRequest;
 import dev.anvil.metadata.v1.ListAuditRequest;
 import dev.anvil.metadata.v1.LookUpBucketRequest;
+import dev.anvil.metadata.v1.PauseRebalancingRequest;
 import dev.anvil.metadata.v1.Policy;
 import dev.anvil.metadata.v1.PolicyRequest;
 import dev.anvil.metadata.v1.PutReplicationRequest;
@@ -146,6 +147,7 @@ public final class OperatorChanges implements AutoCloseable {
                         .setName("webhook/audited")
                         .build()));
         changes.put("ResumeSweep", () -> admin.resumeSweep(ResumeSweepRequest.getDefaultInstance()));
+        changes.put("PauseRebalancing", () -> admin.pauseRebalancing(PauseRebalancingRequest.getDefaultInstance()));
         changes.put("RotateKeys", () -> admin.rotateKeys(RotateKeysRequest.getDefaultInstance()));
         changes.put("SetNodeState", this::tellANode);
         removals(changes);

@@ -26,6 +26,7 @@ import com.unboundid.util.LDAPSDKException;
 import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.AppCredentials;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.Rebalancing;
 import dev.anvil.console.ConsoleApplication;
 import dev.anvil.console.bucket.BucketSettingDocument;
 import dev.anvil.model.AppPolicy;
@@ -811,6 +812,20 @@ class ConsoleIT {
         Locator dialog = page.getByRole(AriaRole.DIALOG);
         assertThat(dialog).containsText("anvil admin nodes drain");
         assertThat(dialog).containsText("The other drives have 0 B of free space, which is not enough");
+    }
+
+    @Test
+    void administratorResumesTheRebalancing() {
+        try (GatewayConnection server = store.api()) {
+            var _ = server.administration().pauseRebalancing(true);
+            signIn();
+            link("Cluster").click();
+            assertThat(page.getByText("Rebalancing is paused")).isVisible();
+            assertAccessible();
+            click("Resume");
+            assertThat(page.getByText("Rebalancing was resumed")).isVisible();
+            assertThat(server.administration().rebalancing().state()).isNotEqualTo(Rebalancing.State.PAUSED);
+        }
     }
 
     @Test

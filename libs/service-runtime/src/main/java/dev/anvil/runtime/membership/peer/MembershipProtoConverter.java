@@ -78,7 +78,8 @@ public final class MembershipProtoConverter {
                         node.getZone(),
                         state,
                         Instant.ofEpochMilli(node.getSinceMillis()),
-                        drives));
+                        drives,
+                        node.getUnreachable()));
     }
 
     public static Drive drive(DriveView drive) {
@@ -88,6 +89,7 @@ public final class MembershipProtoConverter {
                 .setUsedBytes(drive.usedBytes())
                 .setWritable(drive.writable())
                 .setReadable(drive.readable())
+                .setDiskId(drive.diskId())
                 .setUsableBytes(drive.space().usableBytes())
                 .setDeadBytes(drive.space().deadBytes())
                 .build();
@@ -100,6 +102,7 @@ public final class MembershipProtoConverter {
                 drive.getUsedBytes(),
                 drive.getWritable(),
                 drive.getReadable(),
+drive.getDiskId(),
                 new DriveView.Space(drive.getUsableBytes(), drive.getDeadBytes()));
     }
 

@@ -1,0 +1,31 @@
+package dev.anvil.cli.admin;
+
+import dev.anvil.cli.output.RebalancingText;
+import dev.anvil.client.AdminServiceClient;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The commands for the automatic rebalancing. */
+@Command(
+        name = "rebalance",
+        description = "Manage the moving of existing objects to new drives and nodes.",
+        mixinStandardHelpOptions = true)
+final class RebalanceCommands {
+    @Command(name = "status", description = "Show the progress and the expected end.", mixinStandardHelpOptions = true)
+    int status(@Mixin AdminCommandMixin admin) {
+        return admin.run(AdminServiceClient::rebalancing, RebalancingText::of);
+    }
+
+    @Command(
+            name = "pause",
+            description = "Stop moving objects until `resume`. Repairs and drains continue.",
+            mixinStandardHelpOptions = true)
+    int pause(@Mixin AdminCommandMixin admin) {
+        return admin.run(server -> server.pauseRebalancing(true), RebalancingText::of);
+    }
+
+    @Command(name = "resume", description = "Continue after `pause`.", mixinStandardHelpOptions = true)
+    int resume(@Mixin AdminCommandMixin admin) {
+        return admin.run(server -> server.pauseRebalancing(false), RebalancingText::of);
+    }
+}

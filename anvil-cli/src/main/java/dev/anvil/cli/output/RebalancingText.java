@@ -1,0 +1,51 @@
+package dev.anvil.cli.output;
+
+import dev.anvil.client.Rebalancing;
+import java.time.Duration;
+
+/** Describes the progress of the rebalancing in one line. */
+public final class RebalancingText {
+    private RebalancingText() {}
+
+    public static String of(Rebalancing rebalancing) {
+        String progress = rebalancing.remainingBytes() == 0
+                ? ""
+                : ": " + new HumanReadableBytes(rebalancing.movedBytes()) + " of about "
+                        + new HumanReadableBytes(rebalancing.totalBytes()) + " ("
+                        + 100 * rebalancing.movedBytes() / rebalancing.totalBytes() + " %)";
+        String text = switch (rebalancing.state()) {
+            case IDLE -> idle(rebalancing);
+            case CHECKING -> "checking where objects are stored";
+            case MOVING -> "moving" + progress + end(Duration.ofSeconds(rebalancing.remainingSeconds()));
+            case WAITING -> "waiting for repairs or drains" + progress;
+            case PAUSED -> "paused" + progress + "; continue with `anvil admin rebalance resume`";
+        };
+        return rebalancing.failedBlobs() == 0
+                ? text
+                : text + "; blobs that could not be moved: " + rebalancing.failedBlobs()
+                        + " (see the log of the workers)";
+    }
+
+    private static String idle(Rebalancing rebalancing) {
+        if (rebalancing.started().isEmpty()) {
+            return "idle";
+        }
+        return "idle; the pass of " + rebalancing.started() + " moved "
+                + (rebalancing.movedBytes() == 0 ? "nothing" : new HumanReadableBytes(rebalancing.movedBytes()));
+    }
+
+    private static String end(Duration remaining) {
+        if (remaining.isZero()) {
+            return "";
+        }
+        String time;
+        if (remaining.toDays() >= 2) {
+            time = remaining.toDays() + " days";
+        } else if (remaining.toHours() >= 2) {
+            time = remaining.toHours() + " hours";
+        } else {
+            time = remaining.toMinutes() >= 2 ? remaining.toMinutes() + " minutes" : remaining.toSeconds() + " s";
+        }
+        return ", done in about " + time;
+    }
+}

@@ -1,0 +1,20 @@
+package dev.anvil.gc.move;
+
+import dev.anvil.runtime.setting.InvalidSettingException;
+import java.time.Duration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Settings of moves.
+ *
+ * @param keep how long replaced shards stay on their drives, because backups of the catalogue refer to them
+ */
+@ConfigurationProperties("anvil.move")
+record MoveSettings(@DefaultValue("48h") Duration keep) {
+    MoveSettings {
+        if (keep.isNegative() || keep.compareTo(Duration.ofDays(365)) > 0) {
+            throw new InvalidSettingException("ANVIL_KEEP_MOVED_SHARDS", keep.toString(), "give 0s to 365d");
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.anvil.gc.rebalance;
+
+import dev.anvil.gc.blob.BlobCatalogue;
+import dev.anvil.gc.lease.UrgentWork;
+import dev.anvil.gc.move.BlobMover;
+import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.membership.MembershipLink;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(RebalanceSettings.class)
+class RebalanceConfiguration {
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
+
+    @Bean
+    RebalanceHandler rebalanceHandler(
+            BlobCatalogue blobs,
+            RebalancingClient catalogue,
+            BlobMover mover,
+            MembershipLink membership,
+            UrgentWork urgentWork,
+            RebalanceSettings settings,
+            MeterRegistry meters,
+            InstantSource clock) {
+        return new RebalanceHandler(
+                blobs,
+                catalogue,
+                mover,
+                new AvailableDrives(membership::current),
+                new Pace(catalogue, urgentWork::isRunning, settings.share(), clock, Thread::sleep),
+                settings,
+                new RebalanceMeters(meters),
+                clock);
+    }
+
+    @Bean
+    RebalanceScheduler rebalanceScheduler(
+            MembershipLink membership, RebalancingClient catalogue, RebalanceSettings settings, InstantSource clock) {
+        return new RebalanceScheduler(new AvailableDrives(membership::current), catalogue, settings, clock);
+    }
+
+    @Bean
+    BackgroundTask rebalanceRequestTask(RebalanceScheduler scheduler, RebalanceSettings settings) {
+        return BackgroundTask.every(
+                settings.every().isZero() ? Duration.ZERO : CHECK_INTERVAL,
+                "rebalance-requests",
+                scheduler::requestDueTasks);
+    }
+
+    @Bean
+    MeterBinder rebalanceGauges(RebalanceScheduler scheduler) {
+        return registry -> {
+            Gauge.builder("anvil.rebalance.remaining", () -> scheduler.pass().remainingBytes())
+                    .description("Estimated bytes that the current pass still has to write in the region")
+                    .baseUnit("bytes")
+                    .register(registry);
+            Gauge.builder("anvil.rebalance.paused", () -> scheduler.pass().paused() ? 1 : 0)
+                    .description("Whether an administrator has paused the rebalancing")
+                    .register(registry);
+        };
+    }
+}

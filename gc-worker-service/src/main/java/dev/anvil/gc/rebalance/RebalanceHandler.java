@@ -1,0 +1,326 @@
+package dev.anvil.gc.rebalance;
+
+import dev.anvil.blob.BlobIoSettings;
+import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.queue.Task;
+import dev.anvil.catalogue.rebalancing.OpenRange;
+import dev.anvil.catalogue.rebalancing.RangeProgress;
+import dev.anvil.gc.blob.BlobCatalogue;
+import dev.anvil.gc.lease.LeaseCheck;
+import dev.anvil.gc.lease.TaskHandler;
+import dev.anvil.gc.lease.TaskOutcome;
+import dev.anvil.gc.move.BlobMover;
+import dev.anvil.gc.move.MoveResult;
+import dev.anvil.gc.move.ParallelMoves;
+import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
+import dev.anvil.model.DriveId;
+import dev.anvil.model.task.RebalanceRangeId;
+import dev.anvil.model.task.TaskType;
+import dev.anvil.placement.RebalanceDrive;
+import dev.anvil.placement.RebalancePlanner;
+import dev.anvil.placement.Relocation;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Rebalances one range of blobs in rounds, until a round moves nothing. A round first adds up the bytes of the range on
+ * each drive. If blobs can get a safer or smaller layout, the round does that; otherwise it evens out the drives.
+ *
+ * <p>The loads come from the catalogue and not from the drives, whose used space still includes replaced shards. The
+ * task keeps nothing but these sums in memory, so an interrupted task starts again and skips what has been moved.
+ */
+final class RebalanceHandler implements TaskHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(RebalanceHandler.class);
+
+    private static final int PAGE = 1_000;
+    private static final Duration PAUSED_DELAY = Duration.ofSeconds(10);
+
+    /** What a scan improves. */
+    private enum Goal {
+        LAYOUT,
+        EVEN_DRIVES
+    }
+
+    private record Move(BlobStatus.Live blob, Relocation relocation) {}
+
+    /** Processes a page of blobs, and returns whether the scan should continue. */
+    @FunctionalInterface
+    private interface PageVisitor {
+        boolean visit(List<BlobStatus.Live> page) throws InterruptedException;
+    }
+
+    private final BlobCatalogue blobs;
+    private final RebalancingClient catalogue;
+    private final BlobMover mover;
+    private final Supplier<List<RebalanceDrive>> drives;
+    private final Pace pace;
+    private final RebalanceSettings settings;
+    private final RebalanceMeters meters;
+    private final InstantSource clock;
+
+    RebalanceHandler(
+            BlobCatalogue blobs,
+            RebalancingClient catalogue,
+            BlobMover mover,
+            Supplier<List<RebalanceDrive>> drives,
+            Pace pace,
+            RebalanceSettings settings,
+            RebalanceMeters meters,
+            InstantSource clock) {
+        this.blobs = blobs;
+        this.catalogue = catalogue;
+        this.mover = mover;
+        this.drives = drives;
+        this.pace = pace;
+        this.settings = settings;
+        this.meters = meters;
+        this.clock = clock;
+    }
+
+    @Override
+    public TaskType type() {
+        return TaskType.REBALANCE;
+    }
+
+    @Override
+    public TaskOutcome handle(Task task, LeaseCheck lease) throws InterruptedException {
+        RebalanceRangeId id = RebalanceRangeId.parse(task.subject());
+        Optional<OpenRange> range = catalogue.report(id, RangeProgress.STARTED);
+        if (range.isEmpty()) {
+            return new TaskOutcome.Done("the range is finished already");
+        }
+        if (range.get().paused()) {
+            return new TaskOutcome.Postponed(PAUSED_DELAY, "rebalancing is paused");
+        }
+        if (drives.get().isEmpty()) {
+            return new TaskOutcome.Postponed(PAUSED_DELAY, "no drive is available");
+        }
+        return new Run(id, range.get(), lease).run();
+    }
+
+    /** One execution of the task. */
+    private final class Run {
+        private final RebalanceRangeId id;
+        private final OpenRange range;
+        private final LeaseCheck lease;
+        private final RangeReporter reporter;
+        private final Map<DriveId, Long> loads = new HashMap<>();
+
+        /** The loads without the blobs that need a better layout. */
+        private final Map<DriveId, Long> settledLoads = new HashMap<>();
+
+        private final Map<Goal, Long> failedBlobs = new EnumMap<>(Goal.class);
+        private String lastFailure = "";
+        private long plannedBytes;
+        private long movedBlobs;
+        private Instant workingSince = clock.instant();
+        private boolean stopped;
+
+        Run(RebalanceRangeId id, OpenRange range, LeaseCheck lease) {
+            this.id = id;
+            this.range = range;
+            this.lease = lease;
+            this.reporter = new RangeReporter(catalogue, id, clock);
+        }
+
+        TaskOutcome run() throws InterruptedException {
+            long movedBefore;
+            do {
+                movedBefore = movedBlobs;
+                failedBlobs.clear();
+                survey();
+                move(Goal.LAYOUT);
+                if (movedBlobs == movedBefore) {
+                    estimateEvening();
+                    move(Goal.EVEN_DRIVES);
+                }
+            } while (movedBlobs > movedBefore && !stopped);
+            if (stopped) {
+                return new TaskOutcome.Postponed(PAUSED_DELAY, "rebalancing is paused");
+            }
+            // Blobs that cannot be moved are left to the next pass, since waiting for them would prevent it.
+            reporter.setFailedBlobs(failures());
+            reporter.reportEnd();
+            if (failures() > 0) {
+                LOG.warn(
+                        "Rebalancing could not move {} blobs of range {}; one of them: {}",
+                        failures(),
+                        id,
+                        lastFailure);
+            }
+            if (movedBlobs > 0) {
+                LOG.info("Range is rebalanced: {}, {} moves with {} bytes", id, movedBlobs, reporter.movedBytes());
+            }
+            return new TaskOutcome.Done("moved " + reporter.movedBytes() + " bytes");
+        }
+
+        /** Determines the loads, and the bytes that better layouts need. */
+        private void survey() throws InterruptedException {
+            loads.clear();
+            settledLoads.clear();
+            plannedBytes = 0;
+            scan(page -> {
+                RebalancePlanner planner = planner(drives.get(), new HashMap<>());
+                for (BlobStatus.Live blob : page) {
+                    BlobLayout layout = blob.layout();
+                    Optional<Relocation> relocation = planner.improveLayout(layout);
+                    estimate(relocation, layout);
+                    add(layout, loads);
+                    if (relocation.isEmpty()) {
+                        add(layout, settledLoads);
+                    }
+                }
+                return true;
+            });
+        }
+
+        private static void add(BlobLayout blob, Map<DriveId, Long> sums) {
+            long bytes = blob.scheme().shardBytes(blob.length());
+            blob.shards().values().forEach(shard -> sums.merge(shard.drive(), bytes, Long::sum));
+        }
+
+        /** Plans the moves without executing them. The differences alone do not tell, since not every move is safe. */
+        private void estimateEvening() throws InterruptedException {
+            plannedBytes = 0;
+            Map<DriveId, Long> plannedLoads = new HashMap<>(loads);
+            if (!planner(drives.get(), plannedLoads).isEven()) {
+                scan(page -> {
+                    RebalancePlanner planner = planner(drives.get(), plannedLoads);
+                    page.forEach(blob -> estimate(planner.evenOut(blob.layout()), blob.layout()));
+                    return !planner.isEven();
+                });
+            }
+        }
+
+        private void estimate(Optional<Relocation> relocation, BlobLayout blob) {
+            // An empty blob counts too, since a scan for nothing is skipped.
+            relocation.ifPresent(planned -> plannedBytes += Math.max(1, planned.bytes(blob.length())));
+        }
+
+        private void move(Goal goal) throws InterruptedException {
+            if (plannedBytes == 0) {
+                return;
+            }
+            reporter.startMoving(plannedBytes);
+            // Relocations that fail remain in this copy, so a drive that refuses shards is not chosen again and again.
+            Map<DriveId, Long> plannedLoads = new HashMap<>(goal == Goal.LAYOUT ? settledLoads : loads);
+            scan(page -> {
+                Iterator<BlobStatus.Live> rest = page.iterator();
+                while (rest.hasNext() && !stopped) {
+                    moveNextBatch(goal, rest, plannedLoads);
+                }
+                return goal == Goal.LAYOUT
+                        || !planner(drives.get(), plannedLoads).isEven();
+            });
+            reporter.endMoving();
+        }
+
+        /** Each batch is planned with the drives as they are now, since a page can take hours. */
+        private void moveNextBatch(Goal goal, Iterator<BlobStatus.Live> rest, Map<DriveId, Long> plannedLoads)
+                throws InterruptedException {
+            List<RebalanceDrive> available = drives.get();
+            RebalancePlanner planner = planner(available, plannedLoads);
+            List<Move> batch = new ArrayList<>();
+            while (rest.hasNext() && batch.size() < settings.concurrency()) {
+                BlobStatus.Live blob = rest.next();
+                Optional<Relocation> relocation = switch (goal) {
+                    case LAYOUT -> planner.improveLayout(blob.layout());
+                    case EVEN_DRIVES -> planner.evenOut(blob.layout());
+                };
+                relocation.ifPresent(planned -> batch.add(new Move(blob, planned)));
+            }
+            Set<DriveId> full = available.stream()
+                    .filter(drive -> drive.roomBytes() == 0)
+                    .map(RebalanceDrive::id)
+                    .collect(Collectors.toSet());
+            List<MoveResult> results = ParallelMoves.run(batch, batch.size(), lease, move -> execute(move, full));
+            for (int i = 0; i < batch.size(); i++) {
+                count(goal, batch.get(i), results.get(i));
+            }
+            giveWay();
+        }
+
+        private MoveResult execute(Move move, Set<DriveId> fullDrives) {
+            BlobLayout layout = move.blob().layout();
+            if (!blobs.lookUp(layout.blob()).equals(move.blob())) {
+                return new MoveResult.Changed();
+            }
+            boolean needsSpace = layout.shards().entrySet().stream()
+                    .filter(shard -> move.relocation().targets().containsKey(shard.getKey()))
+                    .anyMatch(shard -> fullDrives.contains(shard.getValue().drive()));
+            return mover.move(move.blob(), move.relocation(), needsSpace);
+        }
+
+        private void count(Goal goal, Move move, MoveResult result) {
+            BlobLayout layout = move.blob().layout();
+            long bytes = move.relocation().bytes(layout.length());
+            reporter.count(bytes, result instanceof MoveResult.Moved);
+            switch (result) {
+                case MoveResult.Moved _ -> {
+                    movedBlobs++;
+                    meters.countWritten(bytes, !move.relocation().scheme().equals(layout.scheme()));
+                }
+                case MoveResult.Changed _ -> {}
+                case MoveResult.Refused refused -> countFailure(goal, layout, refused.reason());
+                case MoveResult.Failed failed -> countFailure(goal, layout, failed.reason());
+            }
+        }
+
+        private void countFailure(Goal goal, BlobLayout blob, String reason) {
+            failedBlobs.merge(goal, 1L, Long::sum);
+            lastFailure = "blob " + blob.blob() + ": " + reason;
+            meters.countFailure();
+        }
+
+        /** Both scans of a round may fail for the same blob. */
+        private long failures() {
+            return failedBlobs.values().stream().max(Long::compare).orElse(0L);
+        }
+
+        /** The range has only a part of the blobs, so it gets the same part of the allowed difference. */
+        private RebalancePlanner planner(List<RebalanceDrive> available, Map<DriveId, Long> plannedLoads) {
+            return new RebalancePlanner(
+                    available,
+                    plannedLoads,
+                    settings.difference() / range.ranges(),
+                    BlobIoSettings.DEFAULT.smallBytes());
+        }
+
+        private void scan(PageVisitor visitor) throws InterruptedException {
+            BlobId after = range.after();
+            while (!stopped) {
+                List<BlobStatus.Live> page = blobs.liveBlobs(after, range.last(), PAGE);
+                boolean more = visitor.visit(page) && page.size() == PAGE;
+                giveWay();
+                if (!more) {
+                    return;
+                }
+                after = page.getLast().layout().blob();
+            }
+        }
+
+        /** Pauses as long as the pace requires for the work since the last call. */
+        private void giveWay() throws InterruptedException {
+            pace.addWork(Duration.between(workingSince, clock.instant()));
+            do {
+                lease.requireHeld();
+                stopped = stopped || !reporter.reportIfDue(pace.isWaitingForUrgentWork());
+            } while (!stopped && pace.pauseIfDue());
+            workingSince = clock.instant();
+        }
+    }
+}

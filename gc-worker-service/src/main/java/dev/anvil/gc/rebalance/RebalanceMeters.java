@@ -1,0 +1,35 @@
+package dev.anvil.gc.rebalance;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+
+/** Counts the work of the rebalancing. */
+final class RebalanceMeters {
+    private final Counter movedBytes;
+    private final Counter rewrittenBytes;
+    private final Counter failures;
+
+    RebalanceMeters(MeterRegistry registry) {
+        this.movedBytes = written(registry, "move");
+        this.rewrittenBytes = written(registry, "rewrite");
+        this.failures = Counter.builder("anvil.rebalance.failures")
+                .description("Attempts to move or rewrite a blob that have failed")
+                .register(registry);
+    }
+
+    private static Counter written(MeterRegistry registry, String kind) {
+        return Counter.builder("anvil.rebalance.written")
+                .description("Bytes of the shards that rebalancing has written")
+                .baseUnit("bytes")
+                .tag("kind", kind)
+                .register(registry);
+    }
+
+    void countWritten(long bytes, boolean rewritten) {
+        (rewritten ? rewrittenBytes : movedBytes).increment((double) bytes);
+    }
+
+    void countFailure() {
+        failures.increment();
+    }
+}

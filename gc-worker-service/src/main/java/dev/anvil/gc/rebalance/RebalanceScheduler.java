@@ -1,0 +1,81 @@
+package dev.anvil.gc.rebalance;
+
+import dev.anvil.model.task.RebalanceRangeId;
+import dev.anvil.placement.RebalanceDrive;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/**
+ * Starts a pass when the drives have changed or the last pass is old, and ensures that each of its ranges has a task.
+ * Every worker does this, since the catalogue starts only one pass and the queue does not duplicate tasks.
+ */
+final class RebalanceScheduler {
+    /** With fewer blobs per drive, random differences within a range would cause moves that the whole does not need. */
+    private static final long RANGE_BLOBS_PER_DRIVE = 10_000;
+
+    /** When the tasks are requested again, in case one was cancelled or has failed permanently. */
+    private static final Duration REQUEST_AGAIN = Duration.ofMinutes(10);
+
+    private final Supplier<List<RebalanceDrive>> drives;
+    private final RebalancingClient catalogue;
+    private final RebalanceSettings settings;
+    private final InstantSource clock;
+    private final Map<RebalanceRangeId, Instant> requested = new HashMap<>();
+    private long drivesHash;
+    private Instant changed;
+    private volatile RebalancingClient.Pass pass = new RebalancingClient.Pass(List.of(), 0, false);
+
+    RebalanceScheduler(
+            Supplier<List<RebalanceDrive>> drives,
+            RebalancingClient catalogue,
+            RebalanceSettings settings,
+            InstantSource clock) {
+        this.drives = drives;
+        this.catalogue = catalogue;
+        this.settings = settings;
+        this.clock = clock;
+        this.changed = clock.instant();
+    }
+
+    void requestDueTasks() {
+        List<RebalanceDrive> available = drives.get();
+        Instant now = clock.instant();
+        long hash = hash(available);
+        if (hash != drivesHash) {
+            drivesHash = hash;
+            changed = now;
+        }
+        if (available.isEmpty() || now.isBefore(changed.plus(settings.settle()))) {
+            return;
+        }
+        pass = catalogue.startIfDue(hash, settings.every(), RANGE_BLOBS_PER_DRIVE * available.size());
+        requested.values().removeIf(at -> at.plus(REQUEST_AGAIN).isBefore(now));
+        for (RebalanceRangeId range : pass.openRanges()) {
+            if (!requested.containsKey(range)) {
+                catalogue.requestTask(range);
+                requested.put(range, now);
+            }
+        }
+    }
+
+    /** Returns the pass as it was at the last run. */
+    RebalancingClient.Pass pass() {
+        return pass;
+    }
+
+    /** The sum does not depend on the order of the drives. */
+    private static long hash(List<RebalanceDrive> drives) {
+        return drives.stream()
+                .map(drive -> drive.id() + " " + drive.node() + " " + drive.zone())
+                .mapToLong(text -> UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))
+                        .getMostSignificantBits())
+                .sum();
+    }
+}

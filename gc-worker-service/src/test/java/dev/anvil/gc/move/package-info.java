@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gc.move;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,285 @@
+package dev.anvil.gc.rebalance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.rebalancing.OpenRange;
+import dev.anvil.catalogue.rebalancing.RangeProgress;
+import dev.anvil.gc.LeasedTasks;
+import dev.anvil.gc.blob.FakeCatalogue;
+import dev.anvil.gc.lease.TaskOutcome;
+import dev.anvil.gc.move.FakeShardWrites;
+import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
+import dev.anvil.model.DriveId;
+import dev.anvil.model.NodeId;
+import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardPlacement;
+import dev.anvil.model.task.RebalanceRangeId;
+import dev.anvil.model.task.TaskType;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.setting.HostPort;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The scheduler, the handler and the pace together, with a simulated clock. Writing a shard takes 100 ms. */
+class RebalanceTest {
+    private static final long BLOB_BYTES = 4_000;
+    private static final long CAPACITY = 2_000_000;
+    private static final Duration WRITE = Duration.ofMillis(100);
+    private static final RedundancyScheme FOUR_TWO = new RedundancyScheme(4, 2);
+    private static final RebalanceRangeId RANGE = new RebalanceRangeId(1, 0);
+
+    /** Uses one thread, since the fakes are not thread-safe. */
+    private static final RebalanceSettings SETTINGS =
+            new RebalanceSettings(Duration.ofDays(1), Duration.ofMinutes(1), 0.05, 0.02, 1);
+
+    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private Duration slept = Duration.ZERO;
+    private Instant repairsUntil = now;
+    private final FakeCatalogue catalogue = new FakeCatalogue();
+    private final FakeShardWrites writes = new FakeShardWrites();
+    private final FakeRebalancing rebalancing = new FakeRebalancing();
+
+    /** All drives are in one machine, and each addition is announced separately. */
+    private final NodeId machine = NodeId.create();
+
+    private final List<NodeView> nodes = new ArrayList<>();
+    private final AvailableDrives drives = new AvailableDrives(() -> ClusterView.of(1, false, nodes));
+    private final RebalanceHandler handler = new RebalanceHandler(
+            catalogue,
+            rebalancing,
+            writes.mover(catalogue),
+            drives,
+            new Pace(rebalancing, () -> now.isBefore(repairsUntil), SETTINGS.share(), () -> now, duration -> {
+                now = now.plus(duration);
+                slept = slept.plus(duration);
+            }),
+            SETTINGS,
+            new RebalanceMeters(new SimpleMeterRegistry()),
+            () -> now);
+
+    RebalanceTest() {
+        writes.onWrite = (_, _) -> now = now.plus(WRITE);
+    }
+
+    @Test
+    void fillsANewDriveAndReportsWhatRemains() throws InterruptedException {
+        store(1_200, FOUR_TWO, addDrives(6, 0));
+        addDrives(1, 0);
+
+        assertThat(run()).isInstanceOf(TaskOutcome.Done.class);
+
+        LongSummaryStatistics loads =
+                loads().values().stream().mapToLong(Long::longValue).summaryStatistics();
+        assertThat(loads.getCount()).isEqualTo(7);
+        assertThat(loads.getMax() - loads.getMin()).isLessThanOrEqualTo(CAPACITY / 50);
+        assertThat(rebalancing.movedBytes()).as("no shard was moved twice").isEqualTo(loads.getMin());
+        RangeProgress early = rebalancing.reports.get(1);
+        assertThat(early.movedBytes() + early.remainingBytes().orElseThrow()).isEqualTo(loads.getMin());
+        assertThat(early.bytesPerSecond()).isEqualTo(10_000);
+        assertThat(rebalancing.reports.getLast().finished()).isTrue();
+        assertThat(catalogue.keepTimes).containsExactly(FakeShardWrites.KEEP);
+        assertThat(slept).as("pauses without clients").isZero();
+
+        rebalancing.reports.clear();
+        assertThat(run()).isEqualTo(new TaskOutcome.Done("moved 0 bytes"));
+    }
+
+    @Test
+    void rewritesOldSchemesBeforeItMovesShards() throws InterruptedException {
+        store(1_100, new RedundancyScheme(2, 2), addDrives(4, 0));
+        addDrives(3, 0);
+
+        run();
+
+        assertThat(layouts()).extracting(BlobLayout::scheme).containsOnly(FOUR_TWO);
+        assertThat(rebalancing.movedBytes()).isEqualTo(1_100 * BLOB_BYTES * 3 / 2);
+    }
+
+    @Test
+    void worksOnlyItsShareOfTheTimeWhileClientsAreActive() throws InterruptedException {
+        store(200, FOUR_TWO, addDrives(6, 0));
+        addDrives(1, 0);
+        rebalancing.traffic = new RebalancingClient.Traffic(1_000, 0);
+        Instant start = now;
+
+        run();
+
+        assertThat(rebalancing.movedBytes()).isPositive();
+        assertThat((double) slept.toMillis() / Duration.between(start, now).toMillis())
+                .isBetween(0.949, 0.951);
+    }
+
+    @Test
+    void movesNothingWhileRepairsAreRunning() throws InterruptedException {
+        store(200, FOUR_TWO, addDrives(6, 0));
+        addDrives(1, 0);
+        repairsUntil = now.plusSeconds(60);
+        List<Instant> written = new ArrayList<>();
+        writes.onWrite = (_, _) -> written.add(now);
+
+        run();
+
+        assertThat(written).isNotEmpty().allMatch(time -> !time.isBefore(repairsUntil));
+        assertThat(rebalancing.reports).anyMatch(RangeProgress::waiting);
+    }
+
+    @Test
+    void stopsWithinSecondsOfAPauseAndContinuesLater() throws InterruptedException {
+        store(200, FOUR_TWO, addDrives(6, 0));
+        addDrives(1, 0);
+        Instant start = now;
+        writes.onWrite = (_, _) -> {
+            now = now.plus(WRITE);
+            rebalancing.paused = true;
+        };
+
+        assertThat(run()).isInstanceOf(TaskOutcome.Postponed.class);
+        assertThat(run()).isInstanceOf(TaskOutcome.Postponed.class);
+
+        assertThat(Duration.between(start, now)).isEqualTo(Duration.ofSeconds(2));
+        assertThat(rebalancing.reports).noneMatch(RangeProgress::finished);
+        rebalancing.paused = false;
+        writes.onWrite = (_, _) -> {};
+        assertThat(run()).isInstanceOf(TaskOutcome.Done.class);
+        assertThat(loads().values()).allMatch(load -> load > 130_000);
+    }
+
+    @Test
+    void endsAndReportsTheBlobsIfADriveRefusesShards() throws InterruptedException {
+        store(200, FOUR_TWO, addDrives(6, 0));
+        writes.refusing.addAll(addDrives(1, 0));
+
+        assertThat(run()).isEqualTo(new TaskOutcome.Done("moved 0 bytes"));
+
+        assertThat(rebalancing.reports.getLast().failedBlobs()).isPositive();
+    }
+
+    @Test
+    void releasesTheSpaceOfFullDrivesAtOnce() throws InterruptedException {
+        store(200, FOUR_TWO, addDrives(6, CAPACITY * 95 / 100));
+        addDrives(1, 0);
+
+        run();
+
+        assertThat(catalogue.keepTimes).containsExactly(Duration.ZERO);
+    }
+
+    @Test
+    void usesNoDrivesThatAreFullDrainingOrUnreachable() throws InterruptedException {
+        store(200, FOUR_TWO, addDrives(6, 0));
+        addDrives(1, CAPACITY * 91 / 100);
+        addNode(NodeState.DRAINING, false, 1, 0);
+        addNode(NodeState.UP, true, 1, 0);
+
+        assertThat(run()).isEqualTo(new TaskOutcome.Done("moved 0 bytes"));
+    }
+
+    @Test
+    void passStartsWhenTheDrivesHaveBeenUnchangedForAWhile() {
+        RebalanceScheduler scheduler = new RebalanceScheduler(drives, rebalancing, SETTINGS, () -> now);
+        for (int node = 0; node < 3; node++) {
+            addDrives(2, 0);
+            scheduler.requestDueTasks();
+            now = now.plusSeconds(59);
+            scheduler.requestDueTasks();
+        }
+        assertThat(rebalancing.requested).isEmpty();
+
+        now = now.plusSeconds(1);
+        scheduler.requestDueTasks();
+        scheduler.requestDueTasks();
+        assertThat(rebalancing.requested).containsExactly(RANGE);
+
+        now = now.plus(Duration.ofMinutes(11));
+        scheduler.requestDueTasks();
+        assertThat(rebalancing.requested).as("in case the task was cancelled").containsExactly(RANGE, RANGE);
+    }
+
+    private TaskOutcome run() throws InterruptedException {
+        return handler.handle(LeasedTasks.of(TaskType.REBALANCE, RANGE, now), () -> true);
+    }
+
+    private List<DriveId> addDrives(int count, long usedBytes) {
+        return addNode(NodeState.UP, false, count, usedBytes);
+    }
+
+    private List<DriveId> addNode(NodeState state, boolean unreachable, int count, long usedBytes) {
+        List<DriveView> added = Stream.generate(() -> new DriveView(DriveId.create(), CAPACITY, usedBytes, true, true))
+                .limit(count)
+                .toList();
+        nodes.add(new NodeView(machine, NodeRole.STORAGE, new HostPort("node", 1), "", state, now, added, unreachable));
+        return added.stream().map(DriveView::id).toList();
+    }
+
+    private void store(int blobs, RedundancyScheme scheme, List<DriveId> onto) {
+        for (int i = 0; i < blobs; i++) {
+            Map<Integer, ShardPlacement> shards = new HashMap<>();
+            onto.forEach(drive -> shards.put(shards.size(), new ShardPlacement(drive, ShardId.create(now))));
+            catalogue.live(new BlobLayout(BlobId.create(now.minusMillis(i + 1)), BLOB_BYTES, scheme, 1_024, shards));
+        }
+    }
+
+    private List<BlobLayout> layouts() {
+        return catalogue.blobs.values().stream()
+                .map(blob -> ((BlobStatus.Live) blob).layout())
+                .toList();
+    }
+
+    private Map<DriveId, Long> loads() {
+        Map<DriveId, Long> loads = new HashMap<>();
+        for (BlobLayout blob : layouts()) {
+            blob.shards()
+                    .values()
+                    .forEach(shard -> loads.merge(shard.drive(), blob.scheme().shardBytes(BLOB_BYTES), Long::sum));
+        }
+        return loads;
+    }
+
+    private final class FakeRebalancing implements RebalancingClient {
+        private final List<RangeProgress> reports = new ArrayList<>();
+        private final List<RebalanceRangeId> requested = new ArrayList<>();
+        private RebalancingClient.Traffic traffic = new RebalancingClient.Traffic(0, 0);
+        private boolean paused;
+
+        long movedBytes() {
+            return reports.stream().mapToLong(RangeProgress::movedBytes).sum();
+        }
+
+        @Override
+        public RebalancingClient.Pass startIfDue(long drivesHash, Duration repeat, long rangeBlobs) {
+            return new RebalancingClient.Pass(List.of(RANGE), 0, paused);
+        }
+
+        @Override
+        public void requestTask(RebalanceRangeId range) {
+            requested.add(range);
+        }
+
+        @Override
+        public Optional<OpenRange> report(RebalanceRangeId range, RangeProgress progress) {
+            reports.add(progress);
+            return Optional.of(new OpenRange(BlobId.create(Instant.EPOCH), BlobId.create(now), 1, paused));
+        }
+
+        @Override
+        public RebalancingClient.Traffic trafficSince(Instant start) {
+            return traffic;
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gc.rebalance;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,363 @@
+package dev.anvil.placement;
+
+import dev.anvil.model.BlobLayout;
+import dev.anvil.model.DriveId;
+import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.ShardPlacement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which shards of existing blobs move to which drives. Not thread-safe.
+ *
+ * <p>The <em>tolerance</em> of a blob is how many zones, nodes and disks it can lose in the worst case. No relocation
+ * lowers any of these three numbers, and each one improves at least one of the following, without worsening an
+ * earlier one:
+ *
+ * <ol>
+ *   <li>The scheme gets more shards, which raises the tolerance or saves space.
+ *   <li>The tolerance rises with the same scheme.
+ *   <li>The sum of load² / capacity over all disks falls: a shard goes to a disk that is emptier by more than the
+ *       allowed difference, and that is still not the fuller one afterwards.
+ * </ol>
+ *
+ * <p>All three are bounded, so for the same drives the relocations end, and none is ever reversed. Drives on one disk
+ * share their load and count as one failure, so moving shards between them improves nothing.
+ */
+public final class RebalancePlanner {
+    /** How many of the emptiest drives of the region, the zone and the node are considered for a shard. */
+    private static final int MAX_CANDIDATES = 16;
+
+    private static final int ZONE = 0;
+    private static final int NODE = 1;
+    private static final int DISK = 2;
+    private static final int LEVELS = 3;
+
+    private static final Comparator<Drive> EMPTIEST_FIRST =
+            Comparator.comparingDouble(Drive::fill).thenComparingLong(drive -> drive.loadBytes);
+
+    /** The space of a file system. */
+    private static final class Disk {
+        private long capacityBytes;
+        private long loadBytes;
+    }
+
+    /** A drive with the numbers of its zone, node and disk. */
+    private static final class Drive {
+        private final DriveId id;
+        private final int[] domains;
+        private final Disk disk;
+        private long roomBytes;
+        private long loadBytes;
+
+        Drive(RebalanceDrive drive, int[] domains, Disk disk) {
+            this.id = drive.id();
+            this.domains = domains;
+            this.disk = disk;
+            this.roomBytes = drive.roomBytes();
+        }
+
+        double fill() {
+            return fillWith(0);
+        }
+
+        double fillWith(long bytes) {
+            return (double) (disk.loadBytes + bytes) / disk.capacityBytes;
+        }
+
+        boolean hasRoomFor(long bytes) {
+            return roomBytes > bytes;
+        }
+    }
+
+    /** How many zones, nodes and disks a blob can lose. */
+    private record Tolerance(int zones, int nodes, int disks) {
+        boolean isAtLeast(Tolerance other) {
+            return zones >= other.zones && nodes >= other.nodes && disks >= other.disks;
+        }
+
+        boolean exceedsInAnyRespect(Tolerance other) {
+            return !other.isAtLeast(this);
+        }
+    }
+
+    private final Map<DriveId, Drive> drives = new LinkedHashMap<>();
+    private final Map<DriveId, Long> loads;
+    private final double allowedDifference;
+    private final int smallBytes;
+    private final int domainCount;
+    private final int writableDrives;
+    private final Map<RedundancyScheme, Tolerance> reachable = new HashMap<>();
+    private final Map<Integer, List<Drive>> emptiestByDomain = new HashMap<>();
+    private List<Drive> emptiest = List.of();
+    private int movesUntilSorting;
+
+    /**
+     * @param available the drives that can be read. Blobs with shards on other drives are left as they are
+     * @param loads the bytes of shards on each drive. Every planned relocation is added to this map
+     * @param allowedDifference the difference of load / capacity between two disks up to which no shard is moved
+     * @param smallBytes the size up to which blobs remain whole copies
+     */
+    public RebalancePlanner(
+            List<RebalanceDrive> available, Map<DriveId, Long> loads, double allowedDifference, int smallBytes) {
+        this.loads = loads;
+        this.allowedDifference = allowedDifference;
+        this.smallBytes = smallBytes;
+        // Zones, nodes and disks have keys of different types, so one numbering serves all of them.
+        Map<Object, Integer> numbers = new HashMap<>();
+        Map<Long, Disk> disks = new HashMap<>();
+        for (RebalanceDrive given : available) {
+            int[] domains = Stream.<Object>of(given.zone(), given.node(), given.disk())
+                    .mapToInt(domain -> numbers.computeIfAbsent(domain, _ -> numbers.size()))
+                    .toArray();
+            Drive drive = new Drive(given, domains, disks.computeIfAbsent(given.disk(), _ -> new Disk()));
+            drive.loadBytes = loads.getOrDefault(given.id(), 0L);
+            drive.disk.loadBytes += drive.loadBytes;
+            drive.disk.capacityBytes += given.capacityBytes();
+            drives.put(given.id(), drive);
+        }
+        this.domainCount = numbers.size();
+        this.writableDrives = (int)
+                drives.values().stream().filter(drive -> drive.hasRoomFor(0)).count();
+    }
+
+    /** Returns whether no disk with room is emptier than another one by more than the allowed difference. */
+    public boolean isEven() {
+        double fullest = drives.values().stream().mapToDouble(Drive::fill).max().orElse(0);
+        return drives.values().stream()
+                .noneMatch(drive -> drive.hasRoomFor(0) && fullest - drive.fill() > allowedDifference);
+    }
+
+    /**
+     * Plans a wider scheme for the blob, or else drives with which it survives more failures. The loads should not
+     * contain blobs that need such a change, because drives that are about to be emptied would be avoided. A planned
+     * blob is added to them with all its shards.
+     */
+    public Optional<Relocation> improveLayout(BlobLayout blob) {
+        List<Drive> holders = holders(blob);
+        if (holders.isEmpty() || writableDrives == 0) {
+            return Optional.empty();
+        }
+        Tolerance tolerance = tolerance(holders, blob.scheme());
+        return widen(blob, tolerance).or(() -> spread(blob, holders, tolerance));
+    }
+
+    private Optional<Relocation> widen(BlobLayout blob, Tolerance before) {
+        RedundancyScheme old = blob.scheme();
+        RedundancyScheme widest = RedundancyScheme.forDrives(writableDrives);
+        RedundancyScheme scheme = old.isCopies() && blob.length() <= smallBytes ? widest.asCopies() : widest;
+        boolean savesSpace = scheme.shards() * old.data() < old.shards() * scheme.data();
+        Predicate<Tolerance> isGain =
+                after -> after.isAtLeast(before) && (savesSpace || after.exceedsInAnyRespect(before));
+        if (scheme.shards() <= old.shards() || scheme.parity() < old.parity() || !isGain.test(reachable(scheme))) {
+            return Optional.empty();
+        }
+        long bytes = scheme.shardBytes(blob.length());
+        List<Drive> chosen = choose(scheme.shards(), List.of(), drive -> drive.hasRoomFor(bytes));
+        if (chosen.size() < scheme.shards() || !isGain.test(tolerance(chosen, scheme))) {
+            return Optional.empty();
+        }
+        Map<Integer, DriveId> targets = new HashMap<>();
+        for (Drive drive : chosen) {
+            write(drive, bytes);
+            targets.put(targets.size(), drive.id);
+        }
+        return Optional.of(new Relocation(scheme, targets));
+    }
+
+    private Optional<Relocation> spread(BlobLayout blob, List<Drive> holders, Tolerance before) {
+        RedundancyScheme scheme = blob.scheme();
+        if (!reachable(scheme).exceedsInAnyRespect(before)) {
+            return Optional.empty();
+        }
+        long bytes = scheme.shardBytes(blob.length());
+        List<Drive> chosen = choose(scheme.shards(), holders, drive -> drive.hasRoomFor(bytes));
+        Tolerance after = tolerance(chosen, scheme);
+        if (!after.isAtLeast(before) || !after.exceedsInAnyRespect(before)) {
+            return Optional.empty();
+        }
+        Iterator<Drive> added =
+                chosen.stream().filter(drive -> !holders.contains(drive)).iterator();
+        Map<Integer, DriveId> targets = new HashMap<>();
+        for (int slot = 0; slot < holders.size(); slot++) {
+            if (chosen.contains(holders.get(slot))) {
+                addLoad(holders.get(slot), bytes);
+            } else {
+                Drive target = added.next();
+                write(target, bytes);
+                targets.put(slot, target.id);
+            }
+        }
+        return Optional.of(new Relocation(scheme, targets));
+    }
+
+    /** Plans moves of the blob's shards from fuller to emptier disks. The loads must contain the blob. */
+    public Optional<Relocation> evenOut(BlobLayout blob) {
+        List<Drive> holders = holders(blob);
+        long bytes = blob.scheme().shardBytes(blob.length());
+        if (holders.isEmpty() || bytes == 0) {
+            return Optional.empty();
+        }
+        sortIfDue();
+        Tolerance before = tolerance(holders, blob.scheme());
+        List<Drive> planned = new ArrayList<>(holders);
+        Map<Integer, DriveId> targets = new HashMap<>();
+        for (Drive source : holders.stream().sorted(EMPTIEST_FIRST.reversed()).toList()) {
+            int slot = holders.indexOf(source);
+            Drive best = source;
+            for (Drive target : candidates(source)) {
+                if (target.fill() < best.fill()
+                        && isWorthMoving(source, target, bytes)
+                        && !holders.contains(target)
+                        && !planned.contains(target)) {
+                    planned.set(slot, target);
+                    best = tolerance(planned, blob.scheme()).isAtLeast(before) ? target : best;
+                    planned.set(slot, best);
+                }
+            }
+            if (!best.id.equals(source.id)) {
+                addLoad(source, -bytes);
+                write(best, bytes);
+                targets.put(slot, best.id);
+            }
+        }
+        return targets.isEmpty() ? Optional.empty() : Optional.of(new Relocation(blob.scheme(), targets));
+    }
+
+    private boolean isWorthMoving(Drive source, Drive target, long bytes) {
+        return target.hasRoomFor(bytes)
+                && source.fill() - target.fill() > allowedDifference
+                && source.fillWith(-bytes) >= target.fillWith(bytes);
+    }
+
+    /** The emptiest drives of the region may all lower the tolerance, while those near the source do not. */
+    private List<Drive> candidates(Drive source) {
+        List<Drive> candidates = new ArrayList<>(emptiest);
+        candidates.addAll(emptiestByDomain.getOrDefault(source.domains[ZONE], List.of()));
+        candidates.addAll(emptiestByDomain.getOrDefault(source.domains[NODE], List.of()));
+        return candidates;
+    }
+
+    /** With thousands of drives, sorting them after every move would cost more than the rest of the planning. */
+    private void sortIfDue() {
+        if (movesUntilSorting > 0) {
+            return;
+        }
+        movesUntilSorting = 1 + drives.size() / MAX_CANDIDATES;
+        List<Drive> sorted = drives.values().stream()
+                .filter(drive -> drive.hasRoomFor(0))
+                .sorted(EMPTIEST_FIRST)
+                .toList();
+        emptiest = sorted.subList(0, Math.min(MAX_CANDIDATES, sorted.size()));
+        emptiestByDomain.clear();
+        for (Drive drive : sorted) {
+            for (int level = ZONE; level <= NODE; level++) {
+                List<Drive> ofDomain = emptiestByDomain.computeIfAbsent(drive.domains[level], _ -> new ArrayList<>());
+                if (ofDomain.size() < MAX_CANDIDATES) {
+                    ofDomain.add(drive);
+                }
+            }
+        }
+    }
+
+    /** Returns the drives by slot, or none if a shard is missing or not available. Such blobs are left to the repair. */
+    private List<Drive> holders(BlobLayout blob) {
+        List<Drive> holders = new ArrayList<>();
+        for (int slot = 0; slot < blob.scheme().shards(); slot++) {
+            ShardPlacement shard = blob.shards().get(slot);
+            Drive drive = shard == null ? null : drives.get(shard.drive());
+            if (drive == null) {
+                return List.of();
+            }
+            holders.add(drive);
+        }
+        return holders;
+    }
+
+    /** The tolerance of a well distributed blob. Blobs that have it need no search through all drives. */
+    private Tolerance reachable(RedundancyScheme scheme) {
+        return reachable.computeIfAbsent(scheme, _ -> {
+            List<Drive> chosen = choose(scheme.shards(), List.of(), _ -> true);
+            return chosen.size() < scheme.shards() ? new Tolerance(0, 0, 0) : tolerance(chosen, scheme);
+        });
+    }
+
+    /**
+     * Chooses drives one by one from the zone, node and disk with the fewest chosen ones. Among these, a drive that
+     * already has a shard comes first, and then the emptiest.
+     */
+    private List<Drive> choose(int count, List<Drive> holders, Predicate<Drive> accepts) {
+        int[] chosenPerDomain = new int[domainCount];
+        Set<Drive> held = Set.copyOf(holders);
+        Comparator<Drive> order = Comparator.<Drive>comparingInt(drive -> chosenPerDomain[drive.domains[ZONE]])
+                .thenComparingInt(drive -> chosenPerDomain[drive.domains[NODE]])
+                .thenComparingInt(drive -> chosenPerDomain[drive.domains[DISK]])
+                .thenComparing(drive -> !held.contains(drive))
+                .thenComparing(EMPTIEST_FIRST);
+        List<Drive> candidates = drives.values().stream()
+                .filter(drive -> accepts.test(drive) || held.contains(drive))
+                .collect(Collectors.toCollection(ArrayList::new));
+        List<Drive> chosen = new ArrayList<>();
+        while (chosen.size() < count && !candidates.isEmpty()) {
+            Drive best = Collections.min(candidates, order);
+            candidates.remove(best);
+            chosen.add(best);
+            for (int level = 0; level < LEVELS; level++) {
+                chosenPerDomain[best.domains[level]]++;
+            }
+        }
+        return chosen;
+    }
+
+    private static Tolerance tolerance(List<Drive> holders, RedundancyScheme scheme) {
+        return new Tolerance(
+                toleratedFailures(holders, ZONE, scheme.parity()),
+                toleratedFailures(holders, NODE, scheme.parity()),
+                toleratedFailures(holders, DISK, scheme.parity()));
+    }
+
+    /** The worst case is that the domains with the most shards fail first. */
+    private static int toleratedFailures(List<Drive> holders, int level, int parity) {
+        // The shards of a domain are counted at the first slot in it.
+        int[] shards = new int[holders.size()];
+        for (Drive drive : holders) {
+            int first = 0;
+            while (holders.get(first).domains[level] != drive.domains[level]) {
+                first++;
+            }
+            shards[first]++;
+        }
+        Arrays.sort(shards);
+        int failures = 0;
+        for (int i = shards.length - 1, lost = 0; i >= 0 && lost + shards[i] <= parity; i--) {
+            lost += shards[i];
+            failures++;
+        }
+        return failures;
+    }
+
+    /** Replaced shards are deleted later, so the room of a drive only falls. */
+    private void write(Drive target, long bytes) {
+        target.roomBytes -= bytes;
+        addLoad(target, bytes);
+    }
+
+    private void addLoad(Drive drive, long bytes) {
+        drive.loadBytes += bytes;
+        drive.disk.loadBytes += bytes;
+        loads.put(drive.id, drive.loadBytes);
+        movesUntilSorting--;
+    }
+}

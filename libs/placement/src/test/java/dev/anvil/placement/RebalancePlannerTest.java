@@ -1,0 +1,360 @@
+package dev.anvil.placement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
+import dev.anvil.model.DriveId;
+import dev.anvil.model.NodeId;
+import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardPlacement;
+import dev.anvil.model.TimeOrderedUuid;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RebalancePlannerTest {
+    private static final double DIFFERENCE = 0.02;
+    private static final int SMALL = 1_000;
+    private static final long CAPACITY = 100_000_000;
+    private static final RedundancyScheme TWO_TWO = new RedundancyScheme(2, 2);
+    private static final RedundancyScheme FOUR_TWO = new RedundancyScheme(4, 2);
+    private static final List<Function<RebalanceDrive, Object>> LEVELS =
+            List.of(RebalanceDrive::zone, RebalanceDrive::node, RebalanceDrive::disk);
+
+    private final long seed = Long.getLong("anvil.seed", System.nanoTime());
+    private final Random random = new Random(seed);
+    private final Map<DriveId, RebalanceDrive> drives = new LinkedHashMap<>();
+    private final List<BlobLayout> blobs = new ArrayList<>();
+
+    @BeforeEach
+    void printSeed() {
+        System.out.println("-Danvil.seed=" + seed);
+    }
+
+    @Test
+    void seventhDriveIsFilledLikeTheOthers() {
+        NodeId node = addNode("", 6);
+        fillTo(0.6);
+        DriveId added = addDrive(node, "", random.nextLong(), CAPACITY);
+
+        long written = rebalance();
+
+        assertThat(spread()).isLessThan(0.05);
+        assertThat(written).as("only the new drive is written to").isEqualTo(loads().get(added));
+        assertThat(rebalance()).isZero();
+    }
+
+    @Test
+    void drivesOfDifferentSizesGetTheSameShare() {
+        NodeId node = addNode("", 8);
+        fillTo(0.6);
+        addDrive(node, "", random.nextLong(), CAPACITY / 4);
+        addDrive(node, "", random.nextLong(), CAPACITY * 3 / 2);
+
+        rebalance();
+
+        assertThat(spread()).isLessThan(0.05);
+    }
+
+    @Test
+    void blobsSurviveTheLossOfAnyNodeAfterTwoWereAdded() {
+        addNode("", 6);
+        fillTo(0.1);
+        addNode("", 2);
+        addNode("", 2);
+
+        rebalance();
+
+        assertThat(blobs).allMatch(blob -> tolerated(blob, RebalanceDrive::node) == 1);
+        assertThat(rebalance()).isZero();
+    }
+
+    @Test
+    void blobsSurviveTheLossOfAnyZoneAfterAThirdWasAdded() {
+        for (String zone : List.of("a", "a", "b", "b")) {
+            addNode(zone, 3);
+        }
+        fillTo(0.1);
+        assertThat(blobs).allMatch(blob -> tolerated(blob, RebalanceDrive::zone) == 0);
+        addNode("c", 4);
+
+        rebalance();
+
+        assertThat(blobs).allMatch(blob -> tolerated(blob, RebalanceDrive::zone) == 1);
+    }
+
+    @Test
+    void newDriveOfAFullerZoneIsFilledFromThatZone() {
+        NodeId small = addNode("a", 4);
+        addNode("b", 30);
+        addNode("c", 30);
+        fillTo(0.1);
+        addDrive(small, "a", random.nextLong(), CAPACITY);
+
+        rebalance();
+
+        drives.values().removeIf(drive -> !drive.zone().equals("a"));
+        assertThat(spread()).isLessThan(0.05);
+    }
+
+    @Test
+    void schemesGrowWithTheDrives() {
+        NodeId node = addNode("", 4);
+        fillTo(0.1);
+        store(SMALL, TWO_TWO.asCopies());
+        for (int count = 5; count <= 12; count++) {
+            addDrive(node, "", random.nextLong(), CAPACITY);
+            rebalance();
+            RedundancyScheme scheme = RedundancyScheme.forDrives(count);
+            assertThat(blobs)
+                    .allMatch(blob -> blob.scheme().equals(blob.length() > SMALL ? scheme : scheme.asCopies()));
+        }
+    }
+
+    @Test
+    void schemeStaysIfAWiderOneWouldSurviveFewerNodes() {
+        List<NodeId> nodes = Stream.generate(() -> addNode("", 1)).limit(4).toList();
+        fillTo(0.1);
+        addDrive(nodes.get(0), "", random.nextLong(), CAPACITY);
+        addDrive(nodes.get(1), "", random.nextLong(), CAPACITY);
+
+        rebalance();
+
+        assertThat(blobs).extracting(BlobLayout::scheme).containsOnly(TWO_TWO);
+    }
+
+    @Test
+    void foldersOfOneDiskAreUsedOnlyToSaveSpace() {
+        NodeId node = NodeId.create();
+        IntConsumer addFolders = count -> IntStream.range(0, count).forEach(_ -> addDrive(node, "", 1, CAPACITY));
+        addFolders.accept(4);
+        fillTo(0.3);
+        store(SMALL, TWO_TWO.asCopies());
+
+        addFolders.accept(1);
+        assertThat(rebalance()).isZero();
+        addFolders.accept(1);
+        assertThat(rebalance()).isPositive();
+        assertThat(blobs).extracting(BlobLayout::scheme).containsOnly(FOUR_TWO, TWO_TWO.asCopies());
+        addFolders.accept(6);
+        assertThat(rebalance()).as("8+4 needs as much space as 4+2").isZero();
+    }
+
+    @Test
+    void blobsWithUnavailableShardsAreLeftToTheRepair() {
+        addNode("", 6);
+        fillTo(0.3);
+        drives.remove(drives.keySet().iterator().next());
+        addNode("", 8);
+
+        assertThat(rebalance()).isZero();
+    }
+
+    @Test
+    void newNodeAmongAThousandDrivesGetsItsShareWithoutOtherMoves() {
+        for (int node = 0; node < 100; node++) {
+            addNode("", 10);
+        }
+        // Equal loads, so that every move is caused by the new node.
+        List<DriveId> old = List.copyOf(drives.keySet());
+        for (int blob = 0; blob < 5_000; blob++) {
+            Map<Integer, ShardPlacement> shards = new HashMap<>();
+            for (int slot = 0; slot < 12; slot++) {
+                shards.put(slot, shardOn(old.get((blob + slot * 10) % old.size())));
+            }
+            blobs.add(new BlobLayout(blobId(), 8_000_000, new RedundancyScheme(8, 4), 1_024, shards));
+        }
+        addNode("", 10);
+
+        long written = rebalance();
+
+        assertThat(spread()).isLessThan(0.05);
+        assertThat(written).isLessThan(10 * CAPACITY * 7 / 10);
+    }
+
+    /** {@link #rebalance} checks every relocation. */
+    @Test
+    void randomGrowthEndsAndNeverLowersTheToleranceOfABlob() {
+        for (int cluster = 0; cluster < 20; cluster++) {
+            drives.clear();
+            blobs.clear();
+            int zones = 1 + random.nextInt(4);
+            for (int step = 0; step < 6; step++) {
+                NodeId node = new NodeId(id());
+                String zone = "zone-" + random.nextInt(zones);
+                long disk = random.nextLong();
+                for (int drive = random.nextInt(5); drive >= 0; drive--) {
+                    disk += random.nextInt(4) == 0 ? 0 : 1;
+                    addDrive(node, zone, disk, CAPACITY / (1 + random.nextInt(4)));
+                }
+                RedundancyScheme scheme = RedundancyScheme.forDrives(drives.size());
+                for (int blob = 0; blob < 20; blob++) {
+                    store(random.nextInt(800_000), scheme);
+                }
+                store(random.nextInt(SMALL), scheme.asCopies());
+                rebalance();
+                assertThat(rebalance()).isZero();
+            }
+        }
+    }
+
+    /** Plans and applies relocations until there are none, and returns their bytes. */
+    private long rebalance() {
+        long total = 0;
+        for (int round = 0; round < 50; round++) {
+            long written = round(RebalancePlanner::improveLayout, settledLoads());
+            written = written > 0 ? written : round(RebalancePlanner::evenOut, loads());
+            if (written == 0) {
+                return total;
+            }
+            total += written;
+        }
+        throw new AssertionError("the relocations do not end");
+    }
+
+    private long round(BiFunction<RebalancePlanner, BlobLayout, Optional<Relocation>> plan, Map<DriveId, Long> loads) {
+        RebalancePlanner planner = new RebalancePlanner(List.copyOf(drives.values()), loads, DIFFERENCE, SMALL);
+        long written = 0;
+        for (int i = 0; i < blobs.size(); i++) {
+            BlobLayout before = blobs.get(i);
+            Optional<Relocation> relocation = plan.apply(planner, before);
+            if (relocation.isPresent()) {
+                blobs.set(i, apply(relocation.get(), before));
+                written += Math.max(1, relocation.get().bytes(before.length()));
+            }
+        }
+        return written;
+    }
+
+    private BlobLayout apply(Relocation relocation, BlobLayout before) {
+        boolean sameScheme = relocation.scheme().equals(before.scheme());
+        if (sameScheme) {
+            assertThat(before.shards().values())
+                    .noneMatch(shard -> relocation.targets().containsValue(shard.drive()));
+        }
+        Map<Integer, ShardPlacement> shards = new HashMap<>(sameScheme ? before.shards() : Map.of());
+        relocation.targets().forEach((slot, drive) -> shards.put(slot, shardOn(drive)));
+        BlobLayout after = new BlobLayout(before.blob(), before.length(), relocation.scheme(), 1_024, shards);
+        assertThat(shards.values().stream()
+                        .map(ShardPlacement::drive)
+                        .distinct()
+                        .count())
+                .isEqualTo(after.scheme().shards());
+        LEVELS.forEach(level -> assertThat(tolerated(after, level)).isGreaterThanOrEqualTo(tolerated(before, level)));
+        return after;
+    }
+
+    private int tolerated(BlobLayout blob, Function<RebalanceDrive, Object> level) {
+        Map<Object, Integer> shards = new HashMap<>();
+        blob.shards()
+                .values()
+                .forEach(shard ->
+                        shards.merge(level.apply(Objects.requireNonNull(drives.get(shard.drive()))), 1, Integer::sum));
+        int left = blob.scheme().shards();
+        int failures = -1;
+        for (int lost :
+                shards.values().stream().sorted(Comparator.reverseOrder()).toList()) {
+            failures += left >= blob.scheme().data() ? 1 : 0;
+            left -= lost;
+        }
+        return failures;
+    }
+
+    private Map<DriveId, Long> settledLoads() {
+        RebalancePlanner planner =
+                new RebalancePlanner(List.copyOf(drives.values()), new HashMap<>(), DIFFERENCE, SMALL);
+        return loads(blobs.stream()
+                .filter(blob -> planner.improveLayout(blob).isEmpty())
+                .toList());
+    }
+
+    private Map<DriveId, Long> loads() {
+        return loads(blobs);
+    }
+
+    private Map<DriveId, Long> loads(List<BlobLayout> counted) {
+        Map<DriveId, Long> loads = new HashMap<>();
+        drives.keySet().forEach(drive -> loads.put(drive, 0L));
+        for (BlobLayout blob : counted) {
+            long bytes = blob.scheme().shardBytes(blob.length());
+            blob.shards().values().forEach(shard -> loads.merge(shard.drive(), bytes, Long::sum));
+        }
+        return loads;
+    }
+
+    /** The difference between the fullest and the emptiest drive. */
+    private double spread() {
+        Map<DriveId, Long> loads = loads();
+        DoubleSummaryStatistics fills = drives.values().stream()
+                .mapToDouble(drive -> (double) loads.getOrDefault(drive.id(), 0L) / drive.capacityBytes())
+                .summaryStatistics();
+        return fills.getMax() - fills.getMin();
+    }
+
+    private NodeId addNode(String zone, int driveCount) {
+        NodeId node = new NodeId(id());
+        for (int drive = 0; drive < driveCount; drive++) {
+            addDrive(node, zone, random.nextLong(), CAPACITY);
+        }
+        return node;
+    }
+
+    private DriveId addDrive(NodeId node, String zone, long disk, long capacity) {
+        DriveId id = new DriveId(id());
+        drives.put(id, new RebalanceDrive(id, node, zone, disk, capacity, capacity));
+        return id;
+    }
+
+    /** Stores blobs as gateways do, until the drives have this average share in use. */
+    private void fillTo(double share) {
+        RedundancyScheme scheme = RedundancyScheme.forDrives(drives.size());
+        for (long bytes = 0; bytes < share * CAPACITY * drives.size(); ) {
+            long length = SMALL + 1L + random.nextInt(1_000_000);
+            store(length, scheme);
+            bytes += scheme.shards() * scheme.shardBytes(length);
+        }
+    }
+
+    private void store(long length, RedundancyScheme scheme) {
+        BlobId blob = blobId();
+        PlacementView view = new PlacementView(drives.values().stream()
+                .map(drive -> new PlacementDrive(
+                        drive.id(), drive.node(), drive.zone(), drive.capacityBytes(), DriveState.UP))
+                .toList());
+        Map<Integer, ShardPlacement> shards = new HashMap<>();
+        view.drivesFor(blob).stream()
+                .limit(scheme.shards())
+                .forEach(drive -> shards.put(shards.size(), shardOn(drive)));
+        blobs.add(new BlobLayout(blob, length, scheme, 1_024, shards));
+    }
+
+    private ShardPlacement shardOn(DriveId drive) {
+        return new ShardPlacement(drive, new ShardId(id()));
+    }
+
+    private BlobId blobId() {
+        return new BlobId(id());
+    }
+
+    private UUID id() {
+        return TimeOrderedUuid.create(Instant.EPOCH, random.nextLong(), random.nextLong());
+    }
+}

@@ -1,0 +1,114 @@
+package dev.anvil.metadata.rpc;
+
+import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+
+import dev.anvil.catalogue.peer.IdBytesConverter;
+import dev.anvil.catalogue.rebalancing.RangeProgress;
+import dev.anvil.metadata.audit.AuditLog;
+import dev.anvil.metadata.blob.RebalancingPasses;
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.v1.GetRebalancingRequest;
+import dev.anvil.metadata.v1.PauseRebalancingRequest;
+import dev.anvil.metadata.v1.RebalancingCatalogueGrpc;
+import dev.anvil.metadata.v1.RebalancingState;
+import dev.anvil.metadata.v1.RebalancingStatus;
+import dev.anvil.metadata.v1.ReportRangeRequest;
+import dev.anvil.metadata.v1.ReportRangeResponse;
+import dev.anvil.metadata.v1.StartRebalancingRequest;
+import dev.anvil.metadata.v1.StartRebalancingResponse;
+import dev.anvil.model.task.RebalanceRangeId;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/** The gRPC service for the state of the rebalancing, used by workers and by the administration API. */
+@Component
+@ConditionalOnRegionalDatabase
+final class RebalancingCatalogueService extends RebalancingCatalogueGrpc.RebalancingCatalogueImplBase {
+    private static final Logger LOG = LoggerFactory.getLogger(RebalancingCatalogueService.class);
+
+    private final RebalancingPasses passes;
+    private final Optional<AuditLog> audit;
+
+    /** @param audit present if this process also serves the global database */
+    RebalancingCatalogueService(RebalancingPasses passes, Optional<AuditLog> audit) {
+        this.passes = passes;
+        this.audit = audit;
+    }
+
+    @Override
+    public void startRebalancing(StartRebalancingRequest request, StreamObserver<StartRebalancingResponse> observer) {
+        passes.startIfDue(
+                request.getDrivesHash(), Duration.ofMillis(request.getRepeatMillis()), request.getRangeBlobs());
+        RebalancingPasses.Pass pass = passes.current();
+        UnaryResponseSender.send(
+                observer,
+                StartRebalancingResponse.newBuilder()
+                        .setPass(pass.number())
+                        .addAllOpenRanges(pass.openRanges())
+                        .setStatus(message(pass))
+                        .build());
+    }
+
+    @Override
+    public void reportRange(ReportRangeRequest request, StreamObserver<ReportRangeResponse> observer) {
+        ReportRangeResponse.Builder response = ReportRangeResponse.newBuilder();
+        passes.report(
+                        read(request, r -> new RebalanceRangeId(r.getPass(), r.getRange())),
+                        read(request, RebalancingCatalogueService::progress))
+                .ifPresent(range -> response.setOpen(true)
+                        .setPaused(range.paused())
+                        .setAfter(IdBytesConverter.of(range.after()))
+                        .setLast(IdBytesConverter.of(range.last()))
+                        .setRanges(range.ranges()));
+        UnaryResponseSender.send(observer, response.build());
+    }
+
+    private static RangeProgress progress(ReportRangeRequest request) {
+        return new RangeProgress(
+                request.getMovedBytes(),
+                request.hasRemainingBytes() ? OptionalLong.of(request.getRemainingBytes()) : OptionalLong.empty(),
+                request.getBytesPerSecond(),
+                request.getFailedBlobs(),
+                request.getWaiting(),
+                request.getFinished());
+    }
+
+    @Override
+    public void getRebalancing(GetRebalancingRequest request, StreamObserver<RebalancingStatus> observer) {
+        UnaryResponseSender.send(observer, message(passes.current()));
+    }
+
+    @Override
+    public void pauseRebalancing(PauseRebalancingRequest request, StreamObserver<RebalancingStatus> observer) {
+        // The audit log is in another database. An extra entry is better than a missing one.
+        audit.ifPresent(
+                log -> log.addEntry(request.getPaused() ? "rebalance.pause" : "rebalance.resume", "catalogue", ""));
+        passes.setPaused(request.getPaused());
+        LOG.info("Rebalancing was changed by an administrator: {}", request.getPaused() ? "paused" : "resumed");
+        UnaryResponseSender.send(observer, message(passes.current()));
+    }
+
+    private static RebalancingStatus message(RebalancingPasses.Pass pass) {
+        RebalancingStatus.Builder status = RebalancingStatus.newBuilder()
+                .setState(
+                        switch (pass.state()) {
+                            case IDLE -> RebalancingState.REBALANCING_STATE_IDLE;
+                            case CHECKING -> RebalancingState.REBALANCING_STATE_CHECKING;
+                            case MOVING -> RebalancingState.REBALANCING_STATE_MOVING;
+                            case WAITING -> RebalancingState.REBALANCING_STATE_WAITING;
+                            case PAUSED -> RebalancingState.REBALANCING_STATE_PAUSED;
+                        })
+                .setMovedBytes(pass.movedBytes())
+                .setRemainingBytes(pass.remainingBytes())
+                .setFailedBlobs(pass.failedBlobs())
+                .setStartedMillis(pass.started().map(Instant::toEpochMilli).orElse(0L));
+        pass.remainingTime().ifPresent(time -> status.setRemainingSeconds(time.toSeconds()));
+        return status.build();
+    }
+}

@@ -1,0 +1,39 @@
+-- Starts a pass if the last one is finished, and it was for other drives or started more than p_repeat ago. The blobs are
+-- divided into at most 256 ranges with about the same number of blobs, at least p_range_blobs. The bounds come from a
+-- sample of about 2,000 pages, so the cost does not depend on the size of the table.
+create or replace function start_rebalancing(p_drives_hash bigint, p_repeat interval, p_range_blobs bigint) returns void
+language plpgsql as $$
+declare
+    ranges integer;
+    percent real;
+    newest uuid;
+begin
+    perform from rebalancing
+    where not paused and (drives_hash is distinct from p_drives_hash or started < clock_timestamp() - p_repeat)
+    for update;
+    if not found or exists (select from rebalance_range where not finished) then
+        return;
+    end if;
+    update rebalancing set pass = pass + 1, drives_hash = p_drives_hash, started = clock_timestamp();
+    delete from rebalance_range;
+    select blob_id into newest from blob order by blob_id desc limit 1;
+    if not found then
+        return;
+    end if;
+    select least(256, greatest(1, floor(reltuples / p_range_blobs))), least(100, 100 * 2000.0 / greatest(1, relpages))
+    into ranges, percent
+    from pg_class where oid = 'blob'::regclass;
+    insert into rebalance_range (number, after_id, last_id)
+    -- The first range starts at the lowest UUID of version 7.
+    select row_number() over by_id - 1, lag(id, 1, '00000000-0000-7000-8000-000000000000') over by_id, id
+    from (
+        select unnest(percentile_disc(array(select n::float8 / ranges from generate_series(1, ranges - 1) as n))
+            within group (order by blob_id)) as id
+        from blob tablesample system (percent)
+        where ranges > 1 and state = 1
+        union
+        select newest
+    ) as bound
+    where id is not null
+    window by_id as (order by id);
+end $$;

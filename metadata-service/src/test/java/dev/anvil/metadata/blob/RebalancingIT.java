@@ -1,0 +1,287 @@
+package dev.anvil.metadata.blob;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.catalogue.rebalancing.OpenRange;
+import dev.anvil.catalogue.rebalancing.RangeProgress;
+import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.DriveId;
+import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardPlacement;
+import dev.anvil.model.task.RebalanceRangeId;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RebalancingIT {
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final RedundancyScheme EIGHT_FOUR = new RedundancyScheme(8, 4);
+    private static final RangeProgress FINISHED = new RangeProgress(0, OptionalLong.empty(), 0, 0, false, true);
+    private static final RegionalCatalogue CATALOGUE = new RegionalCatalogue();
+
+    /** The same catalogue with rules under which shards become garbage immediately. */
+    private static final Blobs SWEEPING = new Blobs(
+            CATALOGUE.database, new ShardAgeSettings(Duration.ofMillis(1), Duration.ofMillis(2), Duration.ZERO));
+
+    private final BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
+    private final RebalancingPasses passes = new RebalancingPasses(CATALOGUE.database);
+
+    @AfterAll
+    static void close() {
+        CATALOGUE.close();
+    }
+
+    @BeforeEach
+    void finishThePass() {
+        passes.setPaused(false);
+        RebalancingPasses.Pass pass = passes.current();
+        pass.openRanges()
+                .forEach(range -> assertThat(passes.report(new RebalanceRangeId(pass.number(), range), FINISHED))
+                        .isEmpty());
+    }
+
+    @Test
+    void replacedShardsAreReclaimedLaterAndNeverSwept() {
+        BlobLayout blob = put("k");
+        BlobLayout replacements = replacements(blob, blob.scheme(), 1, 4);
+
+        assertThat(CATALOGUE.blobs.replaceShards(replacements, 0, DAY)).isTrue();
+        BlobStatus.Dead retired = lastRetired();
+        assertThat(CATALOGUE.blobs.replaceShards(replacements, 0, DAY))
+                .as("repeated")
+                .isTrue();
+
+        assertThat(lastRetired().layout()).isEqualTo(retired.layout());
+        Map<Integer, ShardPlacement> expected = new HashMap<>(blob.shards());
+        expected.putAll(replacements.shards());
+        assertThat(layoutOf("k").shards()).isEqualTo(expected);
+        assertThat(retired.layout().shards())
+                .isEqualTo(Map.of(1, blob.shards().get(1), 4, blob.shards().get(4)));
+        assertThat(retired.reclaimableIn()).isBetween(DAY.minusMinutes(5), DAY);
+        assertThat(garbage(blob)).isEmpty();
+        assertThat(garbage(replacements)).isEmpty();
+
+        assertThat(forget(retired.layout())).isTrue();
+        assertThat(garbage(blob)).containsExactlyInAnyOrderElementsOf(shardIds(retired.layout()));
+    }
+
+    @Test
+    void schemeChangesWithAllShardsAndTheBlobIsDeletedAsUsual() {
+        BlobLayout blob = put("k");
+        BlobLayout moved = replacements(blob, blob.scheme(), 0);
+        assertThat(CATALOGUE.blobs.replaceShards(moved, 0, DAY)).isTrue();
+        BlobLayout before = layoutOf("k");
+        BlobLayout wider = replacements(blob, EIGHT_FOUR, IntStream.range(0, 12).toArray());
+
+        assertThat(CATALOGUE.blobs.replaceShards(wider, 1, Duration.ZERO)).isTrue();
+
+        assertThat(layoutOf("k")).isEqualTo(wider);
+        BlobStatus.Dead retired = lastRetired();
+        assertThat(retired.layout().shards()).isEqualTo(before.shards());
+        assertThat(retired.isReclaimable()).as("while reads may be running").isFalse();
+        assertThat(forget(retired.layout())).isTrue();
+        assertThat(garbage(before)).hasSize(6);
+        assertThat(garbage(wider)).isEmpty();
+
+        CATALOGUE.delete(bucket, "k");
+        assertThat(forget(wider)).isTrue();
+        assertThat(garbage(wider)).hasSize(12);
+    }
+
+    @Test
+    void onlyTheFirstOfConcurrentChangesIsRecorded() {
+        BlobLayout blob = put("k");
+        BlobLayout wider = replacements(blob, EIGHT_FOUR, IntStream.range(0, 12).toArray());
+        assertThat(CATALOGUE.blobs.swapShard(blob.blob(), 0, 0, shard(Instant.now())))
+                .isTrue();
+
+        assertThat(CATALOGUE.blobs.replaceShards(wider, 0, DAY))
+                .as("after a repair")
+                .isFalse();
+        assertThat(CATALOGUE.blobs.replaceShards(wider, 1, DAY)).isTrue();
+        assertThat(CATALOGUE.blobs.swapShard(blob.blob(), 0, 1, shard(Instant.now())))
+                .as("a repair with the old scheme")
+                .isFalse();
+        assertThat(CATALOGUE.blobs.replaceShards(replacements(blob, blob.scheme(), 0), 1, DAY))
+                .as("a move with the old scheme")
+                .isFalse();
+        assertThat(layoutOf("k")).isEqualTo(wider);
+
+        CATALOGUE.delete(bucket, "k");
+        assertThat(CATALOGUE.blobs.replaceShards(replacements(blob, EIGHT_FOUR, 0), 2, DAY))
+                .as("after a deletion")
+                .isFalse();
+    }
+
+    @Test
+    void refusesIncompleteSchemesSharedDrivesAndOldShards() {
+        BlobLayout blob = put("k");
+        ShardPlacement onUsedDrive =
+                new ShardPlacement(blob.shard(1).orElseThrow().drive(), ShardId.create(Instant.now()));
+
+        assertRefused(replacements(blob, EIGHT_FOUR, IntStream.range(0, 11).toArray()), "INVALID_ARGUMENT");
+        assertRefused(with(blob, blob.scheme(), Map.of(0, onUsedDrive)), "INVALID_ARGUMENT");
+        assertRefused(
+                with(blob, blob.scheme(), Map.of(0, shard(Instant.now().minus(DAY.multipliedBy(2))))), "SHARD_TOO_OLD");
+
+        assertThat(layoutOf("k")).isEqualTo(blob);
+    }
+
+    @Test
+    void rangesContainEveryLiveBlobOnce() {
+        List<BlobId> stored =
+                IntStream.range(0, 60).mapToObj(i -> put("k" + i).blob()).toList();
+        CATALOGUE.jdbc.sql("analyze blob").update();
+
+        passes.startIfDue(1, DAY, 15);
+
+        RebalancingPasses.Pass pass = passes.current();
+        assertThat(pass.openRanges()).hasSizeBetween(4, 6);
+        List<BlobId> listed = new ArrayList<>();
+        for (int number : pass.openRanges()) {
+            OpenRange range = passes.report(new RebalanceRangeId(pass.number(), number), RangeProgress.STARTED)
+                    .orElseThrow();
+            List<BlobStatus> blobs = CATALOGUE.blobs.liveBlobs(range.after(), range.last(), 1_000);
+            assertThat(blobs).hasSizeBetween(9, 20);
+            assertThat(range.ranges()).isEqualTo(pass.openRanges().size());
+            blobs.forEach(blob -> listed.add(((BlobStatus.Live) blob).layout().blob()));
+        }
+        assertThat(listed).doesNotHaveDuplicates().containsAll(stored);
+    }
+
+    @Test
+    void passStartsAfterTheLastOneForOtherDrivesOrWhenItIsOld() {
+        put("k");
+        long first = start(2, DAY);
+        assertThat(start(3, DAY)).as("while it runs").isEqualTo(first);
+        finishThePass();
+        assertThat(start(2, DAY)).as("for the same drives").isEqualTo(first);
+        passes.setPaused(true);
+        assertThat(start(3, DAY)).as("while paused").isEqualTo(first);
+        passes.setPaused(false);
+
+        assertThat(start(3, DAY)).isEqualTo(first + 1);
+        assertThat(passes.report(new RebalanceRangeId(first, 0), FINISHED)).isEmpty();
+        assertThat(passes.current().openRanges())
+                .as("after a report for the earlier pass")
+                .containsExactly(0);
+        finishThePass();
+        assertThat(start(3, Duration.ZERO)).isEqualTo(first + 2);
+    }
+
+    @Test
+    void progressOfTheRangesIsAddedUp() {
+        IntStream.range(0, 4).forEach(i -> put("k" + i));
+        CATALOGUE.jdbc.sql("analyze blob").update();
+        passes.startIfDue(4, DAY, 1);
+        long ranges = passes.current().openRanges().size();
+        RebalanceRangeId range = new RebalanceRangeId(passes.current().number(), 0);
+        assertThat(passes.current().state()).isEqualTo(RebalancingPasses.State.CHECKING);
+
+        assertThat(passes.report(range, new RangeProgress(100, OptionalLong.of(900), 10, 0, false, false)))
+                .isPresent();
+        assertThat(passes.report(range, new RangeProgress(300, OptionalLong.of(600), 20, 0, false, false)))
+                .isPresent();
+
+        RebalancingPasses.Pass pass = passes.current();
+        assertThat(pass.state()).isEqualTo(RebalancingPasses.State.MOVING);
+        assertThat(pass.movedBytes()).isEqualTo(400);
+        assertThat(pass.remainingBytes())
+                .as("with the other ranges like this one")
+                .isEqualTo(ranges * 1_000 - 400);
+        assertThat(pass.remainingTime()).contains(Duration.ofSeconds(ranges * 50 - 20));
+
+        passes.setPaused(true);
+        assertThat(passes.report(range, new RangeProgress(0, OptionalLong.empty(), 0, 0, true, false)))
+                .hasValueSatisfying(open -> assertThat(open.paused()).isTrue());
+        assertThat(passes.current().state()).isEqualTo(RebalancingPasses.State.PAUSED);
+        passes.setPaused(false);
+        assertThat(passes.current().state()).isEqualTo(RebalancingPasses.State.WAITING);
+        finishThePass();
+        assertThat(passes.current().state()).isEqualTo(RebalancingPasses.State.IDLE);
+        assertThat(passes.current().remainingBytes()).isZero();
+    }
+
+    private long start(long drivesHash, Duration repeat) {
+        passes.startIfDue(drivesHash, repeat, 1_000_000);
+        return passes.current().number();
+    }
+
+    private static void assertRefused(BlobLayout replacements, String reason) {
+        assertThatThrownBy(() -> CATALOGUE.blobs.replaceShards(replacements, 0, DAY))
+                .isInstanceOfSatisfying(
+                        ServiceFailure.class,
+                        failure -> assertThat(failure.reason()).isEqualTo(reason));
+    }
+
+    private BlobLayout put(String key) {
+        CATALOGUE.put(bucket, key, 10);
+        return layoutOf(key);
+    }
+
+    private BlobLayout layoutOf(String key) {
+        return CATALOGUE.get(bucket, key).parts().getFirst().blob();
+    }
+
+    private static BlobStatus.Dead lastRetired() {
+        BlobId retired = BlobId.parse(CATALOGUE
+                .jdbc
+                .sql("select subject from outbox where type = task_type('RECLAIM_BLOB') order by id desc limit 1")
+                .query(String.class)
+                .single());
+        return (BlobStatus.Dead)
+                Objects.requireNonNull(CATALOGUE.blobs.lookUp(List.of(retired)).get(retired));
+    }
+
+    private static BlobLayout replacements(BlobLayout blob, RedundancyScheme scheme, int... slots) {
+        Instant created = Instant.now().minusSeconds(60);
+        return with(
+                blob,
+                scheme,
+                Arrays.stream(slots).boxed().collect(Collectors.toMap(slot -> slot, _ -> shard(created))));
+    }
+
+    private static BlobLayout with(BlobLayout blob, RedundancyScheme scheme, Map<Integer, ShardPlacement> shards) {
+        return new BlobLayout(blob.blob(), blob.length(), scheme, blob.unitBytes(), shards);
+    }
+
+    private static ShardPlacement shard(Instant created) {
+        return new ShardPlacement(DriveId.create(), ShardId.create(created));
+    }
+
+    private static List<ShardId> shardIds(BlobLayout blob) {
+        return blob.shards().values().stream().map(ShardPlacement::shard).toList();
+    }
+
+    private static boolean forget(BlobLayout blob) {
+        return !CATALOGUE
+                .blobs
+                .forgetShards(Map.of(blob.blob(), shardIds(blob)))
+                .isEmpty();
+    }
+
+    private static List<ShardId> garbage(BlobLayout blob) {
+        return blob.shards().values().stream()
+                .flatMap(shard -> SWEEPING.garbage(shard.drive(), List.of(shard.shard())).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,278 @@
+package dev.anvil.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.anvil.client.NodeInfo;
+import dev.anvil.client.Rebalancing;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
+
+/** Follows "Existing objects" in docs/operations/scaling.md. */
+@Timeout(900)
+@EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
+class RebalancedClusterIT {
+    private static final Duration LIMIT = Duration.ofMinutes(4);
+    private static final int DRIVE_MEGABYTES = 200;
+    private static final int OBJECT_BYTES = 128 << 10;
+    private static final Duration WINDOW = Duration.ofSeconds(4);
+    private static final int WINDOWS = 5;
+
+    /** Replaced shards are deleted at once, so that a reader or a blob that still needed them would fail. */
+    private static final Map<String, String> SETTINGS = Map.of(
+            "ANVIL_REBALANCE_SETTLE", "1s",
+            "ANVIL_KEEP_MOVED_SHARDS", "0s",
+            "ANVIL_RECLAIM_DELAY", "1s",
+            "ANVIL_STORAGE_SEGMENT_SIZE", "4MB",
+            "ANVIL_STORAGE_RESERVE", "8MB");
+
+    @TempDir
+    Path folder;
+
+    private final List<Path> mounted = new ArrayList<>();
+    private final StoredObjects objects = new StoredObjects("old");
+
+    @AfterEach
+    void unmount() {
+        mounted.forEach(disk -> new Tool(folder, Map.of()).run("umount", disk.toString()));
+    }
+
+    /** Requires permission to mount file systems. {@code -Danvil.benchmark=true} also checks the throughput. */
+    @Test
+    void seventhDriveIsFilledWhileClientsWork() throws Exception {
+        Path data = folder.resolve("data");
+        for (int drive = 1; drive <= 6; drive++) {
+            mount(data, drive);
+        }
+        try (ClusterNode node = new ClusterNode(data, SETTINGS, "--drives", "6").up();
+                S3Client s3 = node.client()) {
+            objects.createBucket(s3);
+            IntStream.range(0, (int) (0.6 * 4 * DRIVE_MEGABYTES * (1 << 20) / OBJECT_BYTES))
+                    .parallel()
+                    .forEach(i -> objects.put(s3, "object-" + i, OBJECT_BYTES));
+            awaitIdle(node);
+            assertThat(node.anvil("admin", "rebalance", "pause").succeeded().output())
+                    .contains("paused");
+        }
+        mount(data, 7);
+
+        try (ClusterNode node = new ClusterNode(data, SETTINGS, "--drives", "7").up();
+                S3Client s3 = node.client();
+                Meters meters = new Meters(node)) {
+            assertThat(node.rebalancing().state()).isEqualTo(Rebalancing.State.PAUSED);
+            assertThat(fills(meters).getMin()).isZero();
+            compareThroughput(node, s3);
+
+            node.anvil("admin", "rebalance", "resume").succeeded();
+            awaitIdle(node);
+            Waiting.until(
+                    "replaced shards are deleted",
+                    LIMIT,
+                    () -> fills(meters).getMax() - fills(meters).getMin() < 0.05);
+
+            System.out.println("Shares of the drives in use: " + fills(meters) + "; " + node.rebalancing());
+            assertThat(fills(meters).getCount()).isEqualTo(7);
+            assertThat(fills(meters).getMin()).isGreaterThan(0.45);
+            assertThat(node.rebalancing().failedBlobs()).isZero();
+            assertThat(meters.sum("anvil_rebalance_written_bytes_total", "kind=\"move\""))
+                    .isPositive();
+            objects.allReadBack(s3, "after rebalancing");
+        }
+    }
+
+    /** Alternates between paused and running, so that other load on the machine affects both alike. */
+    private void compareThroughput(ClusterNode node, S3Client s3) throws Exception {
+        LongAdder requests = new LongAdder();
+        AtomicBoolean running = new AtomicBoolean(true);
+        DoubleSummaryStatistics paused = new DoubleSummaryStatistics();
+        DoubleSummaryStatistics moving = new DoubleSummaryStatistics();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<?>> clients = IntStream.range(0, 4)
+                    .<Future<?>>mapToObj(client -> threads.submit(() -> work(s3, client, running, requests)))
+                    .toList();
+            try {
+                Waiting.until("the gateway has reported the clients", LIMIT, () -> hasReportedClients(node));
+                for (int window = 0; window < WINDOWS; window++) {
+                    paused.accept(perSecond(requests));
+                    long before = node.rebalancing().movedBytes();
+                    node.pauseRebalancing(false);
+                    Waiting.until(
+                            "shards are moved", LIMIT, () -> node.rebalancing().movedBytes() > before);
+                    double perSecond = perSecond(requests);
+                    if (node.rebalancing().state() != Rebalancing.State.MOVING) {
+                        // A fast machine needs fewer windows.
+                        break;
+                    }
+                    moving.accept(perSecond);
+                    if (window == 0) {
+                        assertThat(node.anvil("status").succeeded().output())
+                                .containsPattern("rebalancing +moving: .* of about .*, done in about");
+                    }
+                    node.pauseRebalancing(true);
+                    Waiting.until(
+                            "the task has stopped",
+                            LIMIT,
+                            () -> node.administration()
+                                    .tasks(Optional.of("running"), Optional.of("rebalance"), 1)
+                                    .isEmpty());
+                }
+            } finally {
+                running.set(false);
+            }
+            for (Future<?> client : clients) {
+                client.get();
+            }
+        }
+        assertThat(moving.getCount()).as("windows in which shards were moved").isPositive();
+        double without = paused.getAverage();
+        double with = moving.getAverage();
+        System.out.printf(
+                "Requests per second: %.0f without rebalancing, %.0f with it (%+.1f %%); moved so far: %d bytes%n",
+                without, with, 100 * (with / without - 1), node.rebalancing().movedBytes());
+        if (Boolean.getBoolean("anvil.benchmark")) {
+            assertThat(with).isGreaterThan(0.9 * without);
+        }
+    }
+
+    private static boolean hasReportedClients(ClusterNode node) {
+        return node.administration().traffic(Instant.now().minusSeconds(20)).stream()
+                .anyMatch(sample -> sample.requests().reads() > 100);
+    }
+
+    /** Reads objects that may be moving, and overwrites a small one after every fourth. */
+    private void work(S3Client s3, int client, AtomicBoolean running, LongAdder requests) {
+        List<String> keys =
+                objects.keys().stream().filter(key -> key.startsWith("object-")).toList();
+        Random random = new Random(client);
+        for (int request = 0; running.get(); request++) {
+            if (request % 5 == 0) {
+                objects.put(s3, "client-" + client, 4_096);
+            } else {
+                objects.readBack(s3, keys.get(random.nextInt(keys.size())), "during rebalancing");
+            }
+            requests.increment();
+        }
+    }
+
+    private static double perSecond(LongAdder requests) throws InterruptedException {
+        long before = requests.sum();
+        long start = System.nanoTime();
+        Thread.sleep(WINDOW);
+        return (requests.sum() - before) * 1e9 / (System.nanoTime() - start);
+    }
+
+    @Test
+    void objectsGetAWiderSchemeOnNewNodesAndSurviveTheLossOfOne() throws IOException {
+        byte[] large = RandomBytes.of(1, 64 << 20);
+        try (ClusterNode first =
+                        new ClusterNode(folder.resolve("node-1"), SETTINGS, "--drives", "4", "--init-cluster").up();
+                S3Client s3 = first.client();
+                Meters meters = new Meters(first);
+                ClusterNode second = storageNode("node-2", first);
+                ClusterNode third = storageNode("node-3", first)) {
+            awaitIdle(first);
+            first.pauseRebalancing(true);
+            objects.createBucket(s3);
+            IntStream.range(0, 20).forEach(i -> objects.put(s3, "object-" + i, 100 + i * i * 5_000));
+            objects.putInParts(s3, "parts");
+            s3.putObject(
+                    b -> b.bucket("old").key("encrypted").serverSideEncryption(ServerSideEncryption.AES256),
+                    RequestBody.fromBytes(large));
+            second.launch();
+            third.up();
+            second.awaitReady();
+            Waiting.until(
+                    "eight drives",
+                    LIMIT,
+                    () -> first.view().nodes().stream()
+                                    .mapToInt(node -> node.drives().size())
+                                    .sum()
+                            == 8);
+
+            try (InputStream slowRead = s3.getObject(b -> b.bucket("old").key("encrypted"))) {
+                byte[] start = slowRead.readNBytes(1 << 20);
+                first.pauseRebalancing(false);
+                // With 2+2 the node had twice the size of the objects. Two shards of 4+2 are half of it.
+                Waiting.until(
+                        "the old shards are deleted",
+                        LIMIT,
+                        () -> meters.sum("anvil_storage_drive_live_bytes", "") < large.length);
+
+                assertThat(start).isEqualTo(Arrays.copyOf(large, start.length));
+                assertThat(slowRead.readAllBytes()).isEqualTo(Arrays.copyOfRange(large, start.length, large.length));
+            }
+            assertThat(first.data().resolve("anvil.log"))
+                    .content()
+                    .contains("Shards of a blob were moved during a read");
+            awaitIdle(first);
+            assertThat(first.rebalancing().failedBlobs()).isZero();
+            // Each node has two shards of each of the 18 blobs with 4+2, and one of the three copies of 5 small ones.
+            for (NodeInfo node : first.view().nodes()) {
+                assertThat(first.shardsOn(node.nodeId())).isEqualTo(2 * 18 + 5);
+            }
+
+            second.kill();
+            objects.allReadBack(s3, "without a node");
+            assertThat(s3.getObjectAsBytes(b -> b.bucket("old").key("encrypted"))
+                            .asByteArrayUnsafe())
+                    .isEqualTo(large);
+        }
+    }
+
+    private ClusterNode storageNode(String name, ClusterNode first) {
+        Map<String, String> environment = new HashMap<>(first.env());
+        environment.putAll(SETTINGS);
+        environment.put("BOOTSTRAP_ADDRS", first.clusterAddress());
+        return new ClusterNode(folder.resolve(name), environment, "--drives", "2", "--roles", "storage,membership");
+    }
+
+    private static void awaitIdle(ClusterNode node) {
+        Waiting.until("a pass has ended", LIMIT, () -> {
+            Rebalancing rebalancing = node.rebalancing();
+            return rebalancing.state() == Rebalancing.State.IDLE
+                    && !rebalancing.started().isEmpty();
+        });
+    }
+
+    /** Returns the bytes of shards on each drive, as shares of its size. */
+    private static DoubleSummaryStatistics fills(Meters meters) {
+        return meters.series("anvil_storage_drive_live_bytes")
+                .mapToDouble(
+                        line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)) / (DRIVE_MEGABYTES << 20))
+                .summaryStatistics();
+    }
+
+    private void mount(Path data, int drive) throws IOException {
+        Path disk = Files.createDirectories(data.resolve("drives/drive-" + drive));
+        Tool.Outcome outcome = new Tool(folder, Map.of())
+                .run("mount", "-t", "tmpfs", "-o", "size=" + DRIVE_MEGABYTES + "m", "anvil-test", disk.toString());
+        assumeTrue(outcome.status() == 0, "cannot mount");
+        mounted.add(disk);
+    }
+}
