@@ -53,7 +53,10 @@ final class DriveFolders {
 
     void create() throws IOException {
         for (Path drive : drives) {
-            Files.createDirectories(drive);
+            // A link to a disk that is not mounted has no target. The storage node reports it and uses the others.
+            if (!Files.isSymbolicLink(drive)) {
+                Files.createDirectories(drive);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.cli.instance.DataFolder;
@@ -28,5 +29,17 @@ class DriveFoldersTest {
 
         Files.createFile(folder.drives(2).getLast().resolve("superblock-1"));
         drives.requireMounted();
+    }
+
+    @Test
+    void linkToAnUnmountedDiskIsLeftAlone() throws IOException {
+        DataFolder folder = new DataFolder(root);
+        Files.createDirectories(folder.drives());
+        Files.createSymbolicLink(folder.drives(2).getFirst(), root.resolve("mnt/disk/anvil"));
+
+        new DriveFolders(folder, 2).create();
+
+        assertThat(root.resolve("mnt")).doesNotExist();
+        assertThat(folder.drives(2).getLast()).isDirectory();
     }
 }

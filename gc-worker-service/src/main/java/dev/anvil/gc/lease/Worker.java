@@ -47,8 +47,8 @@ public final class Worker implements AutoCloseable {
     private final TaskOutcomeReporter reporter;
     private final LeasedWork<List<Task>> work;
     /**
-     * Long tasks occupy about half of the slots at most, so that urgent repairs and deletions do not wait for them. Drains
-     * have their own share, because an operator waits for them.
+     * These long tasks occupy at most half of the slots, so that urgent repairs and deletions do not wait for them.
+     * Drains have their own share, because an operator waits for them.
      */
     private final Semaphore drains;
 

@@ -91,6 +91,7 @@ class HistorySpaceGuardTest {
                         bytes.get(0),
                         true,
                         true,
+                        DriveView.UNKNOWN_DISK,
                         new DriveView.Space(bytes.get(1), bytes.get(2))))
                 .toList();
         return ClusterView.of(

@@ -272,7 +272,7 @@ public final class RebalancePlanner {
         }
     }
 
-    /** Returns the drives by slot, or none if a shard is missing or not available. Such blobs are left to the repair. */
+    /** Returns the drives by slot, or none if a shard is missing or not available, which is left to the repair. */
     private List<Drive> holders(BlobLayout blob) {
         List<Drive> holders = new ArrayList<>();
         for (int slot = 0; slot < blob.scheme().shards(); slot++) {

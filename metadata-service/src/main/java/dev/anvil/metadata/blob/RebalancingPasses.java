@@ -106,7 +106,8 @@ public final class RebalancingPasses {
     public Pass current() {
         return database.statement(jdbc -> jdbc.sql("""
                         select pass, paused, started, sums.* from rebalancing, (
-                            select coalesce(array_agg(number order by number) filter (where not finished), '{}') as open,
+                            select coalesce(array_agg(number order by number) filter (where not finished), '{}')
+                                    as open,
                                 sum(moved_bytes)::bigint as moved,
                                 sum(failed_blobs)::bigint as failed,
                                 (sum(remaining_bytes) + count(*) filter (where remaining_bytes is null)

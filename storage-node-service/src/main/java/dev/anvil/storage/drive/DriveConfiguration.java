@@ -15,6 +15,11 @@ import org.springframework.core.env.Environment;
 class DriveConfiguration {
 
     @Bean
+    MountTables mountTables() {
+        return MountTables.OF_THIS_MACHINE;
+    }
+
+    @Bean
     LocalDrives localDrives(DriveOpener opener) {
         return opener.openAll();
     }

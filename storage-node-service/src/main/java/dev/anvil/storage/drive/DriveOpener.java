@@ -35,6 +35,7 @@ final class DriveOpener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DriveOpener.class);
 
     private final StorageSettings settings;
+    private final MountTables mounts;
     private final InstantSource clock;
     private final SecureRandom random = new SecureRandom();
 
@@ -48,7 +49,8 @@ final class DriveOpener implements AutoCloseable {
 
     private volatile boolean closed;
 
-    DriveOpener(StorageSettings settings, InstantSource clock) {
+    DriveOpener(StorageSettings settings, MountTables mounts, InstantSource clock) {
+        this.mounts = mounts;
         this.settings = settings;
         this.clock = clock;
     }
@@ -217,9 +219,20 @@ final class DriveOpener implements AutoCloseable {
     }
 
     private Claim claim(Path folder) throws IOException {
+        if (Files.notExists(folder)) {
+            requireMounted(folder);
+        }
         FolderDisk.createFolder(folder);
         registerForClose(folder, DriveLock.take(folder));
         return new Claim(folder, superblockIn(folder));
+    }
+
+    private void requireMounted(Path folder) throws IOException {
+        Optional<Path> missing = mounts.missingMount(folder);
+        if (missing.isPresent()) {
+            throw new DriveRefused("no disk is mounted at " + missing.get() + ", although " + mounts.expected()
+                    + " lists one: mount it, or remove the entry to create a drive on the disk below");
+        }
     }
 
     private Optional<Superblock> superblockIn(Path folder) throws IOException {
@@ -266,9 +279,13 @@ final class DriveOpener implements AutoCloseable {
     }
 
     private Superblock superblockFor(Claim claim, FolderDisk disk, NodeId node) throws IOException {
-        if (claim.superblock().isEmpty() && knownDrives.isUnmounted(claim.folder())) {
-            throw new DriveRefused("no disk is mounted at " + claim.folder()
-                    + ", but the last drive in this folder had a disk of its own: mount it, or a new disk");
+        if (claim.superblock().isEmpty()) {
+            Optional<Path> missing = knownDrives.missingMount(claim.folder());
+            if (missing.isPresent()) {
+                throw new DriveRefused("no disk is mounted at " + missing.get() + ", but the last drive in "
+                        + claim.folder() + " was on such a disk: mount it, or a new disk");
+            }
+            requireMounted(claim.folder());
         }
         Superblock superblock = claim.superblock().orElseGet(() -> Superblock.create(node));
         boolean moved = !superblock.node().equals(node);

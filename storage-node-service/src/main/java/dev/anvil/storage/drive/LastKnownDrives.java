@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * missing disk would become a new drive.
  *
  * @param at when this was written; the newest copy counts
- * @param mountPoints the folders that had disks of their own
+ * @param mountPoints where the file systems of the folders were mounted
  */
 record LastKnownDrives(Instant at, Map<Path, DriveId> drives, Set<Path> mountPoints) {
     static final LastKnownDrives NONE = new LastKnownDrives(Instant.EPOCH, Map.of(), Set.of());
@@ -55,9 +55,13 @@ record LastKnownDrives(Instant at, Map<Path, DriveId> drives, Set<Path> mountPoi
         return Optional.ofNullable(drives.get(folder));
     }
 
-    /** Whether the folder had a disk of its own, which is not mounted now. */
-    boolean isUnmounted(Path folder) {
-        return mountPoints.contains(folder) && !SharedFileSystemDetector.isMountPoint(folder);
+    /** Returns the mount point at or above the folder that had a disk, which is not mounted now. */
+    Optional<Path> missingMount(Path folder) {
+        return mountPoints.stream()
+                .filter(mountPoint -> folder.startsWith(mountPoint))
+                .filter(mountPoint ->
+                        !SharedFileSystemDetector.mountPointOf(folder).startsWith(mountPoint))
+                .findAny();
     }
 
     /**
@@ -73,8 +77,8 @@ record LastKnownDrives(Instant at, Map<Path, DriveId> drives, Set<Path> mountPoi
                 .map(LocalDrive.Open::folder)
                 .toList();
         Set<Path> mounted = new HashSet<>(mountPoints);
-        healthy.forEach(mounted::remove);
-        healthy.stream().filter(SharedFileSystemDetector::isMountPoint).forEach(mounted::add);
+        healthy.forEach(folder -> mounted.removeIf(folder::startsWith));
+        healthy.stream().map(SharedFileSystemDetector::mountPointOf).forEach(mounted::add);
         LastKnownDrives updated = new LastKnownDrives(now, known, mounted);
         for (Path folder : healthy) {
             if (read(folder).filter(updated::hasSameDrives).isEmpty()) {

@@ -1,14 +1,14 @@
 package dev.anvil.storage.drive;
 
-import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.model.NodeId;
-import java.nio.charset.StandardCharsets;
-import java.util.UUID;
+import dev.anvil.runtime.membership.DriveView;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Detects drives that are folders of the same file system, as on a laptop, and therefore share its free space. */
 final class SharedFileSystemDetector {
@@ -29,6 +29,12 @@ final class SharedFileSystemDetector {
     static boolean isMountPoint(Path folder) {
         Path parent = folder.toAbsolutePath().getParent();
         return parent == null || !device(folder).equals(device(parent));
+    }
+
+    /** Returns the nearest mount point at or above the folder, which has an absolute path. */
+    static Path mountPointOf(Path folder) {
+        Path parent = folder.getParent();
+        return parent == null || isMountPoint(folder) ? folder : mountPointOf(parent);
     }
 
     /** Identifies the file system. Empty if the folder does not exist or the platform has no device ids. */

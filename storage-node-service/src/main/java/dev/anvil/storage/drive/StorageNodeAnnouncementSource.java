@@ -61,7 +61,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                 status.usedBytes(),
                 healthy && status.usableBytes() > 0,
                 healthy,
-open.diskId(),
-new DriveView.Space(status.usableBytes(), Math.max(0, status.usedBytes() - status.liveBytes())));
+                open.diskId(),
+                new DriveView.Space(status.usableBytes(), Math.max(0, status.usedBytes() - status.liveBytes())));
     }
 }

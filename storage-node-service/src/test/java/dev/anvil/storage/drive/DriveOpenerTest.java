@@ -1,6 +1,7 @@
 package dev.anvil.storage.drive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.model.DriveId;
 import java.io.IOException;
@@ -11,7 +12,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -91,12 +94,67 @@ class DriveOpenerTest {
                         .contains("no disk is mounted at " + mountPoint);
             }
         }
-        assertThat(mountPoint).isDirectoryNotContaining("glob:superblock-*");
+        assertThat(mountPoint).isDirectoryNotContaining("glob:**superblock-*");
 
         Files.move(mountPoint, root.resolve("unmounted"));
         Files.createSymbolicLink(mountPoint, disk);
         try (DriveOpener opener = opener("disk-1", "disk-2")) {
             assertThat(opener.openAll().find(mounted)).isPresent();
+        }
+    }
+
+    /** Start scripts and container runtimes create missing folders. */
+    @Test
+    void emptyFolderBelowAMountPointIsNotInitialized(@TempDir(factory = OtherFileSystem.class) Path disk)
+            throws IOException {
+        Path mountPoint = Files.createSymbolicLink(root.resolve("mnt"), disk);
+        try (DriveOpener opener = opener("disk-1", "mnt/anvil")) {
+            assertThat(opener.openAll().open()).hasSize(2);
+        }
+        Files.delete(mountPoint);
+        Files.createDirectories(mountPoint.resolve("anvil"));
+
+        try (DriveOpener opener = opener("disk-1", "mnt/anvil")) {
+            assertThat(opener.openAll().unavailable()).hasSize(1);
+        }
+
+        assertThat(mountPoint.resolve("anvil")).isDirectoryNotContaining("glob:**superblock-*");
+    }
+
+    @Test
+    void noDriveIsCreatedIfAllDisksOfTheFstabAreMissing() throws IOException {
+        Path first = Files.createDirectory(root.toRealPath().resolve("disk 1"));
+        Path second = Files.createDirectory(root.toRealPath().resolve("disk-2"));
+        String entries = "/dev/sdb " + first.toString().replace(" ", "\\040") + " xfs nofail 0 0\n" + "/dev/sdc\t"
+                + second + "/ xfs nofail 0 0\n";
+        MountTables mounts = new MountTables(
+                Files.writeString(root.resolve("fstab"), "# disks\n/dev/sda2 none swap sw 0 0\n" + entries),
+                Files.writeString(root.resolve("mounts"), "/dev/sda1 / ext4 rw 0 0\n"));
+        StorageSettings settings = settings("disk 1", "disk-2/anvil");
+
+        try (DriveOpener opener = new DriveOpener(settings, mounts, InstantSource.system())) {
+            assertThatThrownBy(opener::openAll)
+                    .hasMessageContainingAll("no disk is mounted at " + first, "no disk is mounted at " + second);
+        }
+        assertThat(first).isDirectoryNotContaining("glob:**superblock-*");
+        assertThat(second).isEmptyDirectory();
+
+        Files.writeString(mounts.mounted(), entries);
+        try (DriveOpener opener = new DriveOpener(settings, mounts, InstantSource.system())) {
+            assertThat(opener.openAll().open()).hasSize(2);
+        }
+    }
+
+    @Test
+    void onlyFoldersOfOneFileSystemHaveTheSameDiskId(@TempDir(factory = OtherFileSystem.class) Path disk)
+            throws IOException {
+        Files.createSymbolicLink(root.resolve("disk-3"), disk);
+        try (DriveOpener opener = opener("disk-1", "disk-2", "disk-3")) {
+            assertThat(opener.openAll().open().stream()
+                            .collect(Collectors.groupingBy(LocalDrive.Open::diskId))
+                            .values())
+                    .extracting(List::size)
+                    .containsExactlyInAnyOrder(2, 1);
         }
     }
 
@@ -214,7 +272,7 @@ class DriveOpenerTest {
             }
             return Instant.now();
         };
-        try (DriveOpener opener = new DriveOpener(settings("disk-1", "disk-2"), clock)) {
+        try (DriveOpener opener = new DriveOpener(settings("disk-1", "disk-2"), MountTables.OF_THIS_MACHINE, clock)) {
             LocalDrives drives = opener.openAll();
             assertThat(drives.open()).hasSize(1);
             assertThat(drives.all())
@@ -227,7 +285,7 @@ class DriveOpenerTest {
     }
 
     private DriveOpener opener(String... folders) {
-        return new DriveOpener(settings(folders), Instant::now);
+        return new DriveOpener(settings(folders), MountTables.OF_THIS_MACHINE, Instant::now);
     }
 
     private StorageSettings settings(String... folders) {

@@ -28,11 +28,19 @@ public record DriveView(
 
     /** For a drive that has its file system to itself. */
     public DriveView(DriveId id, long capacityBytes, long usedBytes, boolean writable, boolean readable) {
-        this(id, capacityBytes, usedBytes, writable, readable, UNKNOWN_DISK, new Space(Math.max(0, capacityBytes - usedBytes), 0));
+        this(
+                id,
+                capacityBytes,
+                usedBytes,
+                writable,
+                readable,
+                UNKNOWN_DISK,
+                new Space(Math.max(0, capacityBytes - usedBytes), 0));
     }
 
     /** Returns whether the drives differ only in their usage, which changes constantly and is not urgent. */
     public boolean differsOnlyInUse(DriveView other) {
-        return equals(new DriveView(other.id, other.capacityBytes, usedBytes, other.writable, other.readable, other.diskId, space));
+        return equals(new DriveView(
+                other.id, other.capacityBytes, usedBytes, other.writable, other.readable, other.diskId, space));
     }
 }

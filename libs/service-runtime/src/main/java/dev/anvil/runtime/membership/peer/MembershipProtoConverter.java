@@ -102,7 +102,7 @@ public final class MembershipProtoConverter {
                 drive.getUsedBytes(),
                 drive.getWritable(),
                 drive.getReadable(),
-drive.getDiskId(),
+                drive.getDiskId(),
                 new DriveView.Space(drive.getUsableBytes(), drive.getDeadBytes()));
     }
 
