@@ -26,13 +26,12 @@ class FullDrivesIT {
     private static final int SIZE = 2 << 20;
     private static final Duration FREED = Duration.ofSeconds(20);
 
-    @TempDir
-    static Path folder;
-
+    private Path folder = Path.of("");
     private Path root = folder;
 
     @BeforeEach
-    void mount() throws IOException {
+    void mount(@TempDir Path temporary) throws IOException {
+        folder = temporary;
         root = Files.createDirectories(folder.resolve("data/drives"));
         Tool.Outcome mounted =
                 new Tool(folder, Map.of()).run("mount", "-t", "tmpfs", "-o", "size=96m", "anvil-test", root.toString());
