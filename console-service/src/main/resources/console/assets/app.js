@@ -5,8 +5,11 @@ const assets = new URL('.', import.meta.url).pathname;
 /** The module of each custom element. A module is loaded when its element appears on a page. */
 const ELEMENTS = {
   'anvil-folder': './folder.js',
+  'anvil-merge': './history.js',
   'anvil-object': './object.js',
   'anvil-policy-editor': './policy-editor.js',
+  'anvil-restore': './history.js',
+  'anvil-time-slider': './time-slider.js',
   'anvil-traffic-charts': './traffic-charts.js',
 };
 
@@ -50,12 +53,12 @@ export function notify(kind, text, action) {
 }
 
 /** Asks for a confirmation in a dialog and returns whether the person agrees. `label` is that of the button. */
-export function ask(question, label) {
+export function ask(question, label, style = 'danger') {
   const dialog = element('dialog', {'aria-label': label},
       element('form', {method: 'dialog'},
           element('div', {class: 'dialog-body dialog-question'}, element('p', {}, question)),
           element('div', {class: 'dialog-end'}, element('button', {class: 'button'}, 'Cancel'),
-              element('button', {class: 'button button-danger', value: 'yes'}, label))));
+              element('button', {class: `button button-${style}`, value: 'yes'}, label))));
   document.body.append(dialog);
   dialog.showModal();
   return new Promise(resolve => dialog.addEventListener('close', () => {
@@ -108,12 +111,14 @@ function showNotice() {
 }
 
 const localTime = new Intl.DateTimeFormat(undefined, {dateStyle: 'medium', timeStyle: 'short'});
+const localSecond = new Intl.DateTimeFormat(undefined, {dateStyle: 'medium', timeStyle: 'medium'});
 const localDay = new Intl.DateTimeFormat(undefined, {dateStyle: 'medium'});
 
 function prepare(root) {
   for (const time of root.querySelectorAll('time[datetime]:not([title])')) {
     time.title = time.textContent;
-    time.textContent = (time.matches('[data-day]') ? localDay : localTime).format(new Date(time.dateTime));
+    const format = time.matches('[data-day]') ? localDay : time.matches('[data-seconds]') ? localSecond : localTime;
+    time.textContent = format.format(new Date(time.dateTime));
   }
   for (const option of root.querySelectorAll('option[data-time]')) {
     option.textContent = `${localTime.format(new Date(option.dataset.time))}, ${option.dataset.more}`;

@@ -1,6 +1,7 @@
 // The object browser: selection, keyboard, drag and drop, deletion with undo, copying and moving.
 
 import {ask, call, element, notify, url, visit} from './app.js';
+import {catalogueTime, restore, undelete} from './history.js';
 
 /** The number of files that one request restores. */
 const MAX_RESTORED = 1000;
@@ -140,6 +141,10 @@ class Folder extends HTMLElement {
       this.#delete();
     } else if (action === 'restore') {
       this.#restore(this.#boxes.filter(box => box.checked).map(box => ({key: box.value, marker: box.dataset.marker})));
+    } else if (action === 'undelete') {
+      this.#restoring(selection => undelete(selection, ''));
+    } else if (action === 'restore-past') {
+      this.#restorePast();
     } else if (action === 'move') {
       this.querySelector('#move').showModal();
     }
@@ -177,13 +182,15 @@ class Folder extends HTMLElement {
 
   #download() {
     const keys = this.#selected;
+    const at = this.dataset.at ?? '';
     if (keys.length === 1 && !keys[0].endsWith('/')) {
-      const link = element('a', {href: url(`/buckets/${this.dataset.bucket}/content`, {key: keys[0]}), download: ''});
+      const link = element('a', {href: url(`/buckets/${this.dataset.bucket}/content`, {key: keys[0], at}), download: ''});
       link.click();
       return;
     }
     const form = element('form', {method: 'post', action: `/buckets/${this.dataset.bucket}/zip`, hidden: true},
         element('input', {name: 'prefix', value: this.prefix}),
+        element('input', {name: 'at', value: at}),
         ...keys.map(key => element('input', {name: 'key', value: key})));
     document.body.append(form);
     form.submit();
@@ -194,16 +201,20 @@ class Folder extends HTMLElement {
     const keys = this.#selected;
     const folders = keys.some(key => key.endsWith('/'));
     const versioned = this.dataset.versioned === 'true';
-    if (folders || !versioned) {
-      const what = keys.length === 1 ? `“${keys[0].slice(this.prefix.length).replace(/\/$/, '')}”` : `${keys.length} items`;
-      if (!await ask(`Delete ${what}${folders ? ' and everything inside' : ''}? `
-          + (versioned ? 'The files can be restored from their versions.' : 'This cannot be undone.'), 'Delete')) {
+    const undoable = this.dataset.undoable === 'true';
+    if (folders || !(versioned || undoable)) {
+      const consequence = versioned ? 'The files can be restored from their versions.'
+          : undoable ? 'The files can be restored from the history.'
+          : this.dataset.historyOff === 'true' ? 'This cannot be undone.' : 'You may not restore files in this bucket.';
+      if (!await ask(`Delete ${this.#describe(keys)}${folders ? ' and everything inside' : ''}? ${consequence}`, 'Delete')) {
         return;
       }
     }
     const deleted = [];
     const problems = [];
+    let since;
     try {
+      since = !versioned && undoable && await catalogueTime(this.dataset.bucket);
       for (let remaining = keys; remaining.length;) {
         const answer = await call('POST', `/buckets/${this.dataset.bucket}/delete`, {keys: remaining});
         deleted.push(...answer.deleted);
@@ -218,8 +229,39 @@ class Folder extends HTMLElement {
       notify('problem', summary(problems));
     }
     if (deleted.length) {
-      const undo = versioned && {label: 'Undo', run: () => this.#restore(deleted)};
+      const selection = {bucket: this.dataset.bucket, prefix: this.prefix, keys};
+      const undo = (versioned || since) && {label: 'Undo', run: () => versioned ? this.#restore(deleted)
+          : undelete(selection, since).catch(failure => notify('problem', failure.message))};
       notify('success', `Deleted ${deleted.length === 1 ? '1 file' : `${deleted.length} files`}`, undo);
+    }
+  }
+
+  #describe(keys) {
+    return keys.length === 1 ? `“${keys[0].slice(this.prefix.length).replace(/\/$/, '')}”` : `${keys.length} items`;
+  }
+
+  /** Puts the selected files and folders back to the point in time that the page shows. */
+  async #restorePast() {
+    const keys = this.#selected;
+    const folders = keys.some(key => key.endsWith('/'));
+    const undoable = this.dataset.undoable === 'true';
+    if ((folders || !undoable) && !await ask(`Restore ${this.#describe(keys)}? `
+        + (folders ? 'Files that were added inside since then are deleted. ' : '')
+        + (undoable ? 'You can undo this.' : 'This cannot be undone.'), 'Restore', 'primary')) {
+      return;
+    }
+    await this.#restoring(selection => restore(selection, this.dataset.at, undoable));
+  }
+
+  /** Disables the buttons while the selection is restored. */
+  async #restoring(work) {
+    this.querySelector('.selection-count').textContent = 'Restoring…';
+    this.querySelectorAll('[data-act]').forEach(button => { button.disabled = true; });
+    try {
+      await work({bucket: this.dataset.bucket, prefix: this.prefix, keys: this.#selected});
+    } catch (failure) {
+      notify('problem', failure.message);
+      this.#show();
     }
   }
 

@@ -2,6 +2,7 @@
 
 import {call, notify, url, visit} from './app.js';
 import {transfer} from './folder.js';
+import {undelete} from './history.js';
 
 class StoredObject extends HTMLElement {
   connectedCallback() {
@@ -16,17 +17,23 @@ class StoredObject extends HTMLElement {
   }
 
   async #delete() {
-    const {bucket, key, prefix = ''} = this.dataset;
+    const {bucket, key, prefix = '', undoable} = this.dataset;
     const answer = await call('POST', `/buckets/${bucket}/delete`, {keys: [key]});
     if (answer.problems.length) {
       throw new Error(answer.problems[0]);
     }
     const marker = answer.deleted[0].marker;
     visit(url(`/buckets/${bucket}`, {prefix}));
-    notify('success', `Deleted ${key.slice(prefix.length)}`, marker && {label: 'Undo', run: async () => {
-      await call('POST', `/buckets/${bucket}/undelete`, {deleted: answer.deleted});
-      visit(url(`/buckets/${bucket}/object`, {key}));
-    }});
+    const undo = async () => {
+      if (marker) {
+        await call('POST', `/buckets/${bucket}/undelete`, {deleted: answer.deleted});
+        visit(url(`/buckets/${bucket}/object`, {key}));
+      } else {
+        await undelete({bucket, prefix, keys: [key]}, '');
+      }
+    };
+    notify('success', `Deleted ${key.slice(prefix.length)}`, (marker || undoable === 'true')
+        && {label: 'Undo', run: () => undo().catch(failure => notify('problem', failure.message))});
   }
 
   async #transfer(toBucket, toKey, move) {

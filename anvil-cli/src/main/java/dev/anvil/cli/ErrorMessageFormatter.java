@@ -1,5 +1,6 @@
 package dev.anvil.cli;
 
+import dev.anvil.client.RefusalTrailer;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.AccessDeniedException;
@@ -13,6 +14,9 @@ public final class ErrorMessageFormatter {
 
     public static String of(Throwable failure) {
         return switch (failure) {
+            case StatusRuntimeException grpc
+            when RefusalTrailer.isLocked(grpc) ->
+                String.valueOf(grpc.getStatus().getDescription());
             case StatusRuntimeException grpc -> ofStatus(grpc.getStatus());
             case NoSuchFileException missing -> "file not found: " + missing.getFile();
             case AccessDeniedException denied -> "permission denied: " + denied.getFile();

@@ -49,7 +49,13 @@ class CommandLineTest {
                 "admin policies grant --tenant t --app a --action x",
                 "admin tenants destroy --now",
                 "admin apps update web --tenant t --enable --disable",
-                "admin tasks show first"
+                "admin tasks show first",
+                "bucket restore photos",
+                "bucket restore photos --to 25:00",
+                "bucket history photos --retention soon",
+                "bucket snapshot schedule photos often",
+                "bucket diff photos@ photos",
+                "object purge photos"
             })
     void invalidUsageExitsWithTwoAndExplainsTheCommand(String line) {
         assertThat(run(line.split(" "))).isEqualTo(2);

@@ -1,4 +1,4 @@
-/** Parsers for sizes, times and durations on the command line. */
+/** Parsers for names, sizes, times and durations on the command line. */
 @NullMarked
 package dev.anvil.cli.argument;
 

@@ -1,6 +1,14 @@
 package dev.anvil.cli.bucket;
 
+import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.connection.ConnectionOptions;
+import dev.anvil.cli.history.BranchCommands;
+import dev.anvil.cli.history.BucketHistoryCommand;
+import dev.anvil.cli.history.DiffCommand;
+import dev.anvil.cli.history.MergeCommand;
+import dev.anvil.cli.history.RestoreCommand;
+import dev.anvil.cli.history.SnapshotCommands;
+import dev.anvil.cli.history.UndeleteBucketCommand;
 import dev.anvil.cli.output.Output;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.BucketEntry;
@@ -8,7 +16,9 @@ import dev.anvil.client.GatewayConnection;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -16,9 +26,30 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bucket",
         aliases = "buckets",
-        description = "Create, list and delete buckets, and make them public.",
-        mixinStandardHelpOptions = true)
+        description = "Create, list, delete and restore buckets; snapshots, branches and public access.",
+        mixinStandardHelpOptions = true,
+        subcommands = {
+            RestoreCommand.class,
+            UndeleteBucketCommand.class,
+            BucketHistoryCommand.class,
+            SnapshotCommands.class,
+            BranchCommands.class,
+            DiffCommand.class,
+            MergeCommand.class
+        },
+        modelTransformer = BucketCommands.BasicCommandsFirst.class)
 public final class BucketCommands {
+    /** By default, the help lists the commands that are classes before those that are methods. */
+    static final class BasicCommandsFirst implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec bucket) {
+            for (String name : List.of("restore", "undelete", "history", "snapshot", "branch", "diff", "merge")) {
+                bucket.addSubcommand(name, bucket.removeSubcommand(name));
+            }
+            return bucket;
+        }
+    }
+
     @Command(
             name = "create",
             aliases = "mb",

@@ -3,6 +3,8 @@ package dev.anvil.cli.connection;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.client.GatewayConnection;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -44,6 +46,22 @@ public final class ConnectionOptions {
     /** Returns the same server and credentials for requests of S3. */
     public S3Access s3() {
         return settings().s3();
+    }
+
+    /** Returns the options that were given, for a suggested command that reaches the same server. */
+    public List<String> arguments() {
+        List<String> arguments = new ArrayList<>();
+        add(arguments, "--data", data);
+        add(arguments, "--profile", profile);
+        add(arguments, "--endpoint", endpoint);
+        add(arguments, "--ca-file", caFile);
+        return arguments;
+    }
+
+    private static void add(List<String> arguments, String option, @Nullable Object value) {
+        if (value != null) {
+            arguments.addAll(List.of(option, value.toString()));
+        }
     }
 
     private ConnectionSettings settings() {

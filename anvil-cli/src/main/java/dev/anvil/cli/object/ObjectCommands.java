@@ -1,12 +1,14 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.cli.history.PurgeObjectCommand;
+import dev.anvil.cli.history.UndeleteObjectsCommand;
 import picocli.CommandLine.Command;
 
 /** The command group for objects. */
 @Command(
         name = "object",
         aliases = "objects",
-        description = "Upload, download, copy, list and delete objects.",
+        description = "Upload, download, copy, list, delete and undelete objects.",
         mixinStandardHelpOptions = true,
         subcommands = {
             PutObject.class,
@@ -14,6 +16,8 @@ import picocli.CommandLine.Command;
             CopyObject.class,
             ListObjects.class,
             HeadObject.class,
-            RemoveObjects.class
+            RemoveObjects.class,
+            UndeleteObjectsCommand.class,
+            PurgeObjectCommand.class
         })
 public final class ObjectCommands {}

@@ -1,5 +1,6 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.output.ProgressBar;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectServiceClient;

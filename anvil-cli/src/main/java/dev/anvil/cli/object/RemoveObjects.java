@@ -1,5 +1,6 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.Output;
 import dev.anvil.client.ClientFailure;
@@ -18,7 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rm",
         aliases = "delete",
-        description = "Delete objects.",
+        description =
+                "Delete objects. `anvil object undelete` brings them back while the history of the bucket has them.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  anvil object rm photos/cat.jpg", "  anvil object rm --recursive photos/2026/"})
 final class RemoveObjects implements Callable<Integer> {

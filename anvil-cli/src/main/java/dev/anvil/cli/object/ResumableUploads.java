@@ -1,5 +1,6 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.instance.EnvFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -23,10 +23,9 @@ public final class ProgressBar implements LongConsumer, AutoCloseable {
         this.total = total;
     }
 
-    /** @param total the expected number of bytes, or a negative number if it is unknown */
+    /** The total is the expected number of bytes, or a negative number if it is unknown. */
     public static ProgressBar of(String label, long total) {
-        boolean visible = System.console() != null && System.console().isTerminal();
-        return new ProgressBar(System.err, visible, label, total);
+        return new ProgressBar(System.err, StatusLine.isTerminal(), label, total);
     }
 
     @Override

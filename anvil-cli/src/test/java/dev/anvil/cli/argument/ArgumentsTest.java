@@ -41,7 +41,7 @@ class ArgumentsTest {
     }
 
     @Test
-    void durationHasOneUnit() {
+    void durationNeedsAUnit() {
         assertThat(new DurationArgument().convert("90s")).isEqualTo(Duration.ofSeconds(90));
         assertThat(new DurationArgument().convert("7d")).isEqualTo(Duration.ofDays(7));
         assertThatThrownBy(() -> new DurationArgument().convert("soon")).hasMessageContaining("24h");

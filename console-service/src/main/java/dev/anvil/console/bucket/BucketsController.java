@@ -2,18 +2,16 @@ package dev.anvil.console.bucket;
 
 import dev.anvil.client.BucketEntry;
 import dev.anvil.client.BucketServiceClient;
+import dev.anvil.client.history.DeletedBucketInfo;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
+import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.function.Supplier;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -29,6 +27,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 @Controller
 final class BucketsController {
     private static final int MAX_SHOWN = 500;
+    private static final int MAX_DELETED_SHOWN = 10;
 
     /** With more buckets, the page has a search field. */
     private static final int MAX_WITHOUT_SEARCH = 10;
@@ -49,7 +48,8 @@ final class BucketsController {
     @GetMapping("/buckets")
     String buckets(@RequestParam(defaultValue = "") String q, ConsoleSession session, Model model) {
         BucketServiceClient buckets = api.buckets(session);
-        List<BucketEntry> all = ifPermitted(() -> buckets.list(""), List.of());
+        // Some people may only read objects whose names they know.
+        List<BucketEntry> all = EmptyIfAccessDenied.get(() -> buckets.list("")).orElse(List.of());
         String query = q.strip().toLowerCase(Locale.ROOT);
         model.addAttribute(
                 "buckets",
@@ -60,20 +60,17 @@ final class BucketsController {
         model.addAttribute("q", q);
         model.addAttribute("many", all.size() > MAX_WITHOUT_SEARCH);
         model.addAttribute("most", MAX_SHOWN);
-        model.addAttribute("mayCreate", ifPermitted(buckets::mayCreate, false));
+        boolean mayCreate = EmptyIfAccessDenied.get(buckets::mayCreate).orElse(false);
+        model.addAttribute("mayCreate", mayCreate);
+        model.addAttribute("deleted", mayCreate ? deleted(session, query) : List.of());
         return "buckets";
     }
 
-    /** Some people may only read objects whose names they know. */
-    private static <T> T ifPermitted(Supplier<T> call, T otherwise) {
-        try {
-            return call.get();
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
-                return otherwise;
-            }
-            throw e;
-        }
+    private List<DeletedBucketInfo> deleted(ConsoleSession session, String query) {
+        return EmptyIfAccessDenied.get(api.history(session)::deletedBuckets).orElse(List.of()).stream()
+                .filter(bucket -> bucket.name().contains(query))
+                .limit(MAX_DELETED_SHOWN)
+                .toList();
     }
 
     /** The rest of a row, which is loaded when the row becomes visible. */
@@ -81,7 +78,7 @@ final class BucketsController {
     String summary(@PathVariable String bucket, ConsoleSession session, Model model) {
         model.addAttribute(
                 "bucket",
-                ifPermitted(() -> Optional.of(api.buckets(session).describe(bucket, "")), Optional.empty())
+                EmptyIfAccessDenied.get(() -> api.buckets(session).describe(bucket, ""))
                         .orElse(null));
         return "buckets :: summary";
     }

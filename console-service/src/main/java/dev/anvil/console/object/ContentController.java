@@ -4,6 +4,7 @@ import dev.anvil.console.limit.ConsoleMemory;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.preview.FileKind;
 import dev.anvil.console.session.ConsoleSession;
+import dev.anvil.model.PointInTime;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -52,6 +53,7 @@ final class ContentController {
             @RequestParam String key,
             @RequestParam(defaultValue = "") String version,
             @RequestParam(defaultValue = "false") boolean show,
+            @RequestParam(required = false) @Nullable PointInTime at,
             @RequestHeader(name = HttpHeaders.RANGE, required = false) @Nullable String range,
             @RequestHeader(name = HttpHeaders.IF_RANGE, required = false) @Nullable String ifRange,
             ConsoleSession session,
@@ -67,7 +69,7 @@ final class ContentController {
                 .range(range)
                 .ifMatch(range == null ? null : ifRange)
                 .build();
-        try (ResponseInputStream<GetObjectResponse> content = open(s3.as(session), objectRequest, response)) {
+        try (ResponseInputStream<GetObjectResponse> content = open(s3.at(session, at), objectRequest, response)) {
             if (content == null) {
                 return;
             }

@@ -1,5 +1,9 @@
 package dev.anvil.console.object;
 
+import dev.anvil.client.history.DifferencePages;
+import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.client.history.ObjectSelection;
+import dev.anvil.console.history.BoundedChanges;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +35,22 @@ public record FolderListing(
                 ? listed
                 : new FolderListing(
                         listed.entries.stream().sorted(query.order().entries()).toList(), null, listed.next != null);
+    }
+
+    /** Lists the first files in a folder and below it that an undeletion would bring back. */
+    static FolderListing deletedInHistory(FolderQuery query, HistoryServiceClient history) {
+        Folder folder = query.folder();
+        DifferencePages.Summary deleted = BoundedChanges.preview(
+                history.undelete(new ObjectSelection(folder.bucket(), folder.prefix() + query.filter(), false), ""),
+                MAX_SORTED);
+        return new FolderListing(
+                deleted.differences().stream()
+                        .filter(object -> !object.key().endsWith("/"))
+                        .map(object -> ListingEntry.of(object, folder.prefix()))
+                        .sorted(query.order().entries())
+                        .toList(),
+                null,
+                !deleted.complete() || deleted.omitted() > 0);
     }
 
     private static FolderListing existing(FolderQuery query, String after, S3Client client) {

@@ -1,8 +1,8 @@
 package dev.anvil.console.object;
 
+import dev.anvil.model.PointInTime;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.springframework.web.util.UriComponentsBuilder;
 
 /**
  * What a page shows of a folder.
@@ -13,7 +13,7 @@ import org.springframework.web.util.UriComponentsBuilder;
 public record FolderQuery(Folder folder, String filter, SortOrder order, boolean deleted) {
     /** Returns the same query for another folder. */
     public FolderQuery in(String prefix) {
-        return new FolderQuery(new Folder(folder.bucket(), prefix), "", order, deleted);
+        return new FolderQuery(new Folder(folder.bucket(), prefix, folder.at()), "", order, deleted);
     }
 
     public FolderQuery by(SortOrder newOrder) {
@@ -30,12 +30,24 @@ public record FolderQuery(Folder folder, String filter, SortOrder order, boolean
         return new FolderQuery(folder, filter, order, !deleted);
     }
 
+    /** Returns the same query for the present. */
+    public FolderQuery present() {
+        return new FolderQuery(folder.shownAt(null), filter, order, false);
+    }
+
     /** Returns the command of the AWS CLI that lists the same entries. */
     public String command(String endpoint) {
         String list = deleted
                 ? "aws s3api list-object-versions --query 'DeleteMarkers[?IsLatest]' --bucket %s --prefix '%s'"
                 : "aws s3 ls s3://%s/%s";
-        return list.formatted(folder.bucket(), folder.prefix()) + " --endpoint-url " + endpoint;
+        return list.formatted(
+                        folder.bucket() + (folder.isPast() ? PointInTime.SEPARATOR + folder.at() : ""), folder.prefix())
+                + " --endpoint-url " + endpoint;
+    }
+
+    /** Returns the command that lists the deleted files in the history. */
+    public String undeleteCommand() {
+        return "anvil object undelete --recursive --dry-run '%s/%s'".formatted(folder.bucket(), folder.prefix());
     }
 
     /** Returns the address of the page. */
@@ -46,7 +58,7 @@ public record FolderQuery(Folder folder, String filter, SortOrder order, boolean
     /**
      * Returns the address of the rows alone.
      *
-     * @param after the last row that the page has, as {@link Listing#next} returns it
+     * @param after the last row that the page has, as {@link FolderListing#next} returns it
      */
     public String rows(String after) {
         return address("/buckets/{bucket}/rows", after);
@@ -59,10 +71,6 @@ public record FolderQuery(Folder folder, String filter, SortOrder order, boolean
         parameters.put("order", order == SortOrder.NAME ? "" : order.name());
         parameters.put("deleted", deleted ? "true" : "");
         parameters.put("after", after);
-        parameters.values().removeIf(String::isEmpty);
-        UriComponentsBuilder address = UriComponentsBuilder.fromPath(path);
-        parameters.keySet().forEach(name -> address.queryParam(name, "{" + name + "}"));
-        parameters.put("bucket", folder.bucket());
-        return address.encode().buildAndExpand(parameters).toUriString();
+        return folder.address(path, parameters);
     }
 }

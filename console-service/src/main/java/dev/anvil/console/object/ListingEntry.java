@@ -1,5 +1,6 @@
 package dev.anvil.console.object;
 
+import dev.anvil.client.history.Difference;
 import dev.anvil.console.preview.FileKind;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,19 @@ public record ListingEntry(
 
     static ListingEntry of(DeleteMarkerEntry marker) {
         return file(marker.key(), 0, marker.lastModified(), marker.versionId());
+    }
+
+    /** A deleted object in the history, which may be in a folder below the one with the prefix. */
+    static ListingEntry of(Difference deleted, String prefix) {
+        String key = deleted.key();
+        return new ListingEntry(
+                key,
+                key.substring(prefix.length()),
+                false,
+                deleted.size(),
+                null,
+                FileKind.of(key).icon(),
+                null);
     }
 
     private static ListingEntry file(String key, long size, Instant modified, @Nullable String marker) {

@@ -8,6 +8,7 @@ import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.preview.FileKind;
 import dev.anvil.console.session.ConsoleSession;
+import dev.anvil.model.PointInTime;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -54,20 +56,25 @@ final class ObjectPageController {
             @PathVariable String bucket,
             @RequestParam String key,
             @RequestParam(defaultValue = "") String version,
+            @RequestParam(required = false) @Nullable PointInTime at,
             ConsoleSession session,
             HttpServletRequest request,
             Model model)
             throws IOException {
-        S3Client client = s3.as(session);
-        Folder folder = Folder.of(bucket, key);
+        S3Client client = s3.at(session, at);
+        Folder folder = Folder.of(bucket, key).shownAt(at);
         BucketUsageAndPermissions bucketAccess = api.buckets(session).describe(bucket, folder.prefix());
-        List<VersionEntry> versions =
-                permitted(() -> VersionEntry.list(client, bucket, key)).orElse(List.of());
+        List<VersionEntry> versions = folder.isPast()
+                ? List.of()
+                : permitted(() -> VersionEntry.list(client, bucket, key)).orElse(List.of());
         model.addAttribute("folder", folder);
         model.addAttribute("key", key);
         model.addAttribute("name", Folder.nameOf(key));
         model.addAttribute("version", version);
-        model.addAttribute("bucket", bucketAccess);
+        model.addAttribute("bucket", folder.isPast() ? bucketAccess.withoutObjectChanges() : bucketAccess);
+        model.addAttribute(
+                "history", api.historyOf(session, bucket, bucketAccess).orElse(null));
+        model.addAttribute("mayRestore", bucketAccess.allowsRestores());
         model.addAttribute("versions", versions);
         FileKind kind = FileKind.of(key);
         model.addAttribute("kind", kind);
@@ -80,7 +87,8 @@ final class ObjectPageController {
         model.addAttribute("head", head);
         model.addAttribute("metadata", NameValueLinesCodec.format(head.metadata()));
         model.addAttribute(
-                "versioned", permitted(() -> isVersioned(client, bucket)).orElse(false));
+                "versioned",
+                !folder.isPast() && permitted(() -> isVersioned(client, bucket)).orElse(false));
         model.addAttribute(
                 "tags",
                 permitted(() -> client.getObjectTagging(
@@ -88,7 +96,8 @@ final class ObjectPageController {
                                 .tagSet())
                         .orElse(List.of()));
         model.addAttribute(
-                "lockable", permitted(() -> isLockable(client, bucket)).orElse(false));
+                "lockable",
+                !folder.isPast() && permitted(() -> isLockable(client, bucket)).orElse(false));
         previews.add(
                 new ObjectByteRangeReader(client, bucket, key, versionId), kind, head.contentLength(), request, model);
         return "object";

@@ -4,6 +4,7 @@ import dev.anvil.console.limit.ConsoleMemory;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.session.ConsoleSession;
+import dev.anvil.model.PointInTime;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -58,13 +60,14 @@ final class ZipController {
             @PathVariable String bucket,
             @RequestParam(defaultValue = "") String prefix,
             @RequestParam List<String> key,
+            @RequestParam(required = false) @Nullable PointInTime at,
             ConsoleSession session,
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
         ContentRequestCheck.refuseScripts(request);
         memory.transfers().reserve(request, BUFFER_BYTES);
-        S3Client client = s3.as(session);
+        S3Client client = s3.at(session, at);
         Folder folder = new Folder(bucket, prefix);
         List<String> keys = keys(client, bucket, key, request);
         response.setContentType("application/zip");

@@ -1,5 +1,6 @@
 package dev.anvil.console.page;
 
+import dev.anvil.client.RefusalTrailer;
 import io.grpc.StatusRuntimeException;
 import java.util.Set;
 import org.apache.tomcat.util.http.InvalidParameterException;
@@ -75,6 +76,9 @@ public record Problem(HttpStatus status, String title, String explanation) {
         String message = failure.getStatus().getDescription() == null
                 ? failure.getStatus().getCode().toString()
                 : String.valueOf(failure.getStatus().getDescription());
+        if (RefusalTrailer.isLocked(failure)) {
+            return new Problem(HttpStatus.CONFLICT, "A lock prevents this", sentence(message));
+        }
         return switch (failure.getStatus().getCode()) {
             case UNAUTHENTICATED -> invalidKey();
             case PERMISSION_DENIED ->

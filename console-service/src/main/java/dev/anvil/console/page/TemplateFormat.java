@@ -1,10 +1,13 @@
 package dev.anvil.console.page;
 
+import dev.anvil.client.history.DurationText;
+import dev.anvil.model.PointInTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Formats values in templates, as {@code format}. */
 public final class TemplateFormat {
@@ -36,6 +39,16 @@ public final class TemplateFormat {
     /** Formats a time in UTC. Scripts replace the text of {@code <time>} by the time in the reader's zone. */
     public String time(Instant time) {
         return TIME.format(time);
+    }
+
+    /** Formats a duration without rounding, for example {@code 36 hours}. */
+    public String exactDuration(Duration duration) {
+        return DurationText.format(duration);
+    }
+
+    /** Returns the time of a point in time, or null for a snapshot. */
+    public @Nullable Instant timeOf(PointInTime point) {
+        return point instanceof PointInTime.Time(Instant time) ? time : null;
     }
 
     public String duration(Duration duration) {

@@ -1,5 +1,7 @@
 package dev.anvil.console.peer;
 
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -14,6 +16,11 @@ public final class EmptyIfAccessDenied {
             return Optional.of(call.get());
         } catch (AwsServiceException e) {
             if (e.awsErrorDetails().errorCode().equals("AccessDenied")) {
+                return Optional.empty();
+            }
+            throw e;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
                 return Optional.empty();
             }
             throw e;

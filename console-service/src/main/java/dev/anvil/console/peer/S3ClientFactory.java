@@ -2,8 +2,10 @@ package dev.anvil.console.peer;
 
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.console.session.Credentials;
+import dev.anvil.model.PointInTime;
 import java.time.Duration;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -30,7 +32,16 @@ public final class S3ClientFactory {
 
     /** Returns a client for one request to the console. It must not be closed. */
     public S3Client as(ConsoleSession session) {
-        return new SignedClient(shared, provider(session));
+        return at(session, null);
+    }
+
+    /**
+     * Returns a client that reads buckets as they were at a point in time.
+     *
+     * @param point null for the present
+     */
+    public S3Client at(ConsoleSession session, @Nullable PointInTime point) {
+        return new SignedClient(shared, provider(session), point);
     }
 
     /** Returns a link with which anybody can read the object until it expires. */
@@ -59,10 +70,12 @@ public final class S3ClientFactory {
 
     private static final class SignedClient extends DelegatingS3Client {
         private final AwsCredentialsProvider credentials;
+        private final @Nullable PointInTime point;
 
-        SignedClient(S3Client shared, AwsCredentialsProvider credentials) {
+        SignedClient(S3Client shared, AwsCredentialsProvider credentials, @Nullable PointInTime point) {
             super(shared);
             this.credentials = credentials;
+            this.point = point;
         }
 
         @Override
@@ -72,6 +85,9 @@ public final class S3ClientFactory {
                     .map(AwsRequestOverrideConfiguration::toBuilder)
                     .orElseGet(AwsRequestOverrideConfiguration::builder);
             settings.credentialsProvider(credentials);
+            if (point != null) {
+                settings.putHeader("x-anvil-at", point.toString());
+            }
             return operation.apply((T)
                     request.toBuilder().overrideConfiguration(settings.build()).build());
         }

@@ -4,7 +4,10 @@ import com.github.benmanes.caffeine.cache.Cache;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.BucketServiceClient;
+import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.history.BucketHistory;
+import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.console.session.CredentialCheck;
 import dev.anvil.console.session.Credentials;
@@ -14,6 +17,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -54,6 +58,17 @@ public final class SignedInGatewayClient implements CredentialCheck, AutoCloseab
 
     public BucketServiceClient buckets(ConsoleSession session) {
         return connectionOf(session).buckets();
+    }
+
+    public HistoryServiceClient history(ConsoleSession session) {
+        return connectionOf(session).history();
+    }
+
+    /** Returns empty if the person may not see the history of the bucket. */
+    public Optional<BucketHistory> historyOf(ConsoleSession session, String bucket, BucketUsageAndPermissions access) {
+        return access.allows("object:read-history")
+                ? EmptyIfAccessDenied.get(() -> history(session).describe(bucket))
+                : Optional.empty();
     }
 
     /**

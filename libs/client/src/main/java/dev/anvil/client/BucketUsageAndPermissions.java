@@ -1,5 +1,6 @@
 package dev.anvil.client;
 
+import java.util.HashSet;
 import java.util.Set;
 
 /**
@@ -15,5 +16,17 @@ public record BucketUsageAndPermissions(long objects, long bytes, boolean isPubl
 
     public boolean allows(String action) {
         return allowed.contains(action);
+    }
+
+    /** A restore also writes and deletes objects. */
+    public boolean allowsRestores() {
+        return allowed.containsAll(Set.of("object:restore", "object:read-history", "object:write", "object:delete"));
+    }
+
+    /** Returns the permissions for the past of the bucket, which is read-only. */
+    public BucketUsageAndPermissions withoutObjectChanges() {
+        Set<String> remaining = new HashSet<>(allowed);
+        remaining.removeAll(Set.of("object:write", "object:delete"));
+        return new BucketUsageAndPermissions(objects, bytes, isPublic, remaining);
     }
 }

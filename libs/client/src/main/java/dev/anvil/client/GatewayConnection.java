@@ -5,8 +5,10 @@ import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.GetAccessTokenRequest;
 import dev.anvil.api.v1.GetAccessTokenResponse;
+import dev.anvil.api.v1.HistoryServiceGrpc;
 import dev.anvil.api.v1.ListAllowedActionsRequest;
 import dev.anvil.api.v1.ObjectServiceGrpc;
+import dev.anvil.client.history.HistoryServiceClient;
 import io.grpc.CallCredentials;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
@@ -119,6 +121,11 @@ public final class GatewayConnection implements AutoCloseable {
         return new ObjectServiceClient(
                 ObjectServiceGrpc.newBlockingStub(channel).withCallCredentials(credentials),
                 ObjectServiceGrpc.newBlockingV2Stub(channel).withCallCredentials(credentials));
+    }
+
+    public HistoryServiceClient history() {
+        return new HistoryServiceClient(
+                HistoryServiceGrpc.newBlockingStub(channel).withCallCredentials(credentials));
     }
 
     public AdminServiceClient administration() {

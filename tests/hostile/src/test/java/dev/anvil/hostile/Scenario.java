@@ -241,6 +241,7 @@ enum Scenario {
             "console page.*",
             "console session.*",
             "console bucket.*",
+            "console history.*",
             "console object.BulkActionController",
             "console object.FolderListingController",
             "console object.MetadataController",

@@ -49,6 +49,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -610,6 +611,190 @@ class ConsoleIT {
         assertThat(page.locator("a.name")).hasText(new String[] {"b.txt", "a.txt"});
     }
 
+    /** Creates a bucket without versioning that has text files with their key as content. */
+    private SampleData createPlainBucket(String name, String... keys) {
+        signIn();
+        SampleData data = new SampleData(page, store.console());
+        data.post("/buckets", "name", name);
+        for (String key : keys) {
+            data.put(name, key, "text/plain", key);
+        }
+        page.navigate("/buckets/" + name);
+        return data;
+    }
+
+    private void assertNames(String... names) {
+        assertThat(page.locator("a.name")).hasText(names);
+    }
+
+    private void clickInDialog(String button) {
+        page.getByRole(AriaRole.DIALOG)
+                .getByRole(
+                        AriaRole.BUTTON,
+                        new Locator.GetByRoleOptions().setName(button).setExact(true))
+                .click();
+    }
+
+    @Test
+    void deletionWithoutVersioningCanBeUndone() {
+        SampleData data = createPlainBucket("undone", "a.txt", "b.txt", "docs/c.txt", "docs/earlier.txt");
+        data.delete("undone", List.of("docs/earlier.txt"));
+        page.getByLabel("Select a.txt").check();
+        page.getByLabel("Select docs").check();
+        click("Delete");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("can be restored from the history");
+        clickInDialog("Delete");
+        assertNames("b.txt");
+        click("Undo");
+        assertNames("docs", "a.txt", "b.txt");
+        link("docs").click();
+        assertNames("c.txt");
+
+        link("c.txt").click();
+        page.getByLabel("More actions").click();
+        click("Delete");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("from the history for 1 day");
+        clickInDialog("Delete");
+        assertThat(heading("This folder is empty")).isVisible();
+        click("Undo");
+        assertNames("c.txt");
+    }
+
+    @Test
+    void deletedFilesOfTheHistoryAreRestoredInOneChange() {
+        String[] keys =
+                IntStream.range(10, 35).mapToObj(number -> "logs/" + number).toArray(String[]::new);
+        createPlainBucket("emptied", keys).delete("emptied", List.of("logs/"));
+        page.getByLabel("Deleted files").click();
+        assertThat(page.locator("span.name")).hasText(keys);
+        page.getByLabel("Select all").check();
+        click("Restore");
+        assertThat(page.getByText("Restored 25 files")).isVisible();
+        page.navigate("/buckets/emptied/settings/history");
+        assertThat(page.locator(".entries li")).containsText("25 added");
+    }
+
+    @Test
+    void pastCanBeBrowsedDownloadedAndRestored() throws IOException {
+        SampleData data = createPlainBucket("earlier", "docs/a.txt", "docs/b.txt");
+        String before = data.now("earlier");
+        data.put("earlier", "docs/a.txt", "text/plain", "overwritten");
+        data.delete("earlier", List.of("docs/b.txt"));
+
+        page.navigate("/buckets/earlier?at=" + before);
+        assertThat(page.getByText("You are looking at the past")).isVisible();
+        assertThat(page.getByText("Upload")).hasCount(0);
+        link("docs").click();
+        assertNames("a.txt", "b.txt");
+        link("a.txt").click();
+        assertThat(content().locator("pre")).hasText("docs/a.txt");
+        assertThat(page.waitForDownload(() -> link("Download").click()).path()).hasContent("docs/a.txt");
+
+        link("docs").click();
+        page.getByLabel("Select b.txt").check();
+        click("Restore");
+        assertThat(page.getByText("Restored 1 file")).isVisible();
+        assertThat(page.getByText("You are looking at the past")).hasCount(0);
+        assertNames("a.txt", "b.txt");
+        link("a.txt").click();
+        assertThat(content().locator("pre")).hasText("overwritten");
+    }
+
+    @Test
+    void sliderMovesBetweenThePastAndThePresent() {
+        createPlainBucket("slid", "a.txt");
+        Locator slider = page.getByRole(AriaRole.SLIDER);
+        slider.press("Home");
+        assertThat(page.getByText("You are looking at the past")).isVisible();
+        assertThat(slider).hasAttribute("aria-valuetext", Pattern.compile("ago"));
+        assertThat(slider).isFocused();
+        slider.press("End");
+        assertThat(page.getByText("You are looking at the past")).hasCount(0);
+        assertNames("a.txt");
+    }
+
+    @Test
+    void snapshotsAreCreatedRestoredLockedAndDeleted() {
+        SampleData data = createPlainBucket("snapped", "a.txt");
+        link("Snapshots").click();
+        for (String name : List.of("clean", "spare")) {
+            click("Create snapshot");
+            page.getByLabel("Name").fill(name);
+            clickInDialog("Create");
+            assertThat(link(name)).isVisible();
+        }
+        click("Delete spare");
+        clickInDialog("Delete");
+        assertNames("clean");
+        click("Lock clean");
+        page.getByLabel("Locked until").fill(SampleData.inThreeMonths());
+        clickInDialog("Lock");
+        assertThat(page.getByLabel("Delete clean")).isDisabled();
+
+        data.put("snapped", "b.txt", "text/plain", "later");
+        link("clean").click();
+        assertNames("a.txt");
+        click("Restore the bucket");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("1 deleted");
+        clickInDialog("Restore");
+        assertThat(page.getByText("You are looking at the past")).hasCount(0);
+        assertNames("a.txt");
+        click("Undo");
+        assertNames("a.txt", "b.txt");
+    }
+
+    @Test
+    void branchWithAConflictIsReviewedAndMerged() {
+        SampleData data = createPlainBucket("trunk", "a.txt");
+        link("Branches").click();
+        click("Create branch");
+        page.getByLabel("Name").fill("trunk-draft");
+        clickInDialog("Create");
+        assertThat(page.getByText("This is a branch of")).isVisible();
+        upload("b.txt", "new");
+        data.put("trunk-draft", "a.txt", "text/plain", "draft");
+        data.put("trunk", "a.txt", "text/plain", "hotfix");
+
+        link("Review changes").click();
+        assertThat(page.locator("main tbody tr")).containsText(new String[] {"Conflict", "b.txt"});
+        click("Merge");
+        page.getByLabel("Overwrite 1 file").check();
+        click("Merge now");
+        assertThat(heading("trunk")).isAttached();
+        assertNames("a.txt", "b.txt");
+        link("a.txt").click();
+        assertThat(content().locator("pre")).hasText("draft");
+
+        page.navigate("/buckets/trunk-draft/merge");
+        assertThat(heading("Nothing to merge")).isVisible();
+        click("Delete branch");
+        clickInDialog("Delete");
+        assertThat(heading("No branches yet")).isVisible();
+    }
+
+    @Test
+    void deletionIsFinalIfTheHistoryIsOff() {
+        createPlainBucket("forgetful", "a.txt");
+        page.navigate("/buckets/forgetful/settings/history");
+        page.getByLabel("Keep deleted and overwritten files").selectOption("0");
+        click("Save");
+        assertThat(page.getByText("Only snapshots can be restored")).isVisible();
+        link("forgetful").click();
+        page.getByLabel("Select a.txt").check();
+        click("Delete");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("This cannot be undone");
+    }
+
+    @Test
+    void deletedBucketReturnsWithItsFiles() {
+        createPlainBucket("dropped", "a.txt").delete("dropped", List.of("a.txt"));
+        page.reload();
+        click("Delete this bucket");
+        click("Restore dropped");
+        assertThat(heading("dropped")).isAttached();
+        assertNames("a.txt");
+    }
+
     @Test
     void comparesRestoresAndDeletesVersions() {
         signIn();
@@ -711,8 +896,8 @@ class ConsoleIT {
 
     /** Only buttons that read or copy something are left. */
     private void assertNoChanges() {
-        Locator changes = page.locator(
-                "main summary, main button:not([data-copy], [data-act=download]," + " [data-dialog=share], dialog *)");
+        Locator changes = page.locator("main summary, main button:not([data-copy], [data-act=download],"
+                + " [data-dialog=share], [data-dialog=choose-time], dialog *)");
         assertThat(changes.evaluateAll("buttons => buttons.map(button => button.outerHTML)"))
                 .as("buttons on %s", page.url())
                 .isEqualTo(List.of());

@@ -15,6 +15,8 @@ import java.util.function.Consumer;
 record ConsolePage(String name, String address, Consumer<Page> action) {
     private static final String BUCKET = "/buckets/" + SampleData.BUCKET;
     private static final String FILE = BUCKET + "/object?key=";
+    private static final String SITE = "/buckets/" + SampleData.SITE_BUCKET;
+    private static final String BRANCH = "/buckets/" + SampleData.BRANCH;
 
     /** All pages for signed-in people. */
     static final List<ConsolePage> ALL = List.of(
@@ -45,6 +47,25 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
                     page -> page.getByLabel("Show what this version changed")
                             .first()
                             .click()),
+            page("past", SITE + "?at=before-relaunch"),
+            page("past-slider", SITE, page -> {
+                page.getByRole(AriaRole.SLIDER).press("ArrowLeft");
+                assertThat(page.locator(".past")).isVisible();
+            }),
+            page("past-time", SITE, click("Now")),
+            page("past-file", SITE + "/object?key=index.html&at=before-relaunch"),
+            page("past-restore", SITE + "?at=before-relaunch", load("Restore the bucket")),
+            page("past-deleted", SITE + "?deleted=true"),
+            page("snapshots", SITE + "/snapshots"),
+            page("snapshots-none", BUCKET + "/snapshots"),
+            page("snapshots-schedule", SITE + "/snapshots", click("Schedule")),
+            page("snapshots-lock", SITE + "/snapshots", load("Lock spring-sale")),
+            page("branches", SITE + "/branches"),
+            page("branches-create", SITE + "/branches", click("Create branch")),
+            page("branch", BRANCH),
+            page("branch-changes", BRANCH + "/merge"),
+            page("branch-merge", BRANCH + "/merge", click("Merge")),
+            page("settings-history", SITE + "/settings/history"),
             page("settings-versioning", BUCKET + "/settings/versioning"),
             page("settings-lifecycle", BUCKET + "/settings/lifecycle"),
             page("settings-lock", BUCKET + "/settings/lock"),
@@ -91,6 +112,12 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
                         new Page.GetByRoleOptions().setName(button).setExact(true))
                 .first()
                 .click();
+    }
+
+    /** Opens a dialog whose content is loaded first. */
+    private static Consumer<Page> load(String button) {
+        return click(button)
+                .andThen(page -> assertThat(page.getByRole(AriaRole.DIALOG)).isVisible());
     }
 
     private static Consumer<Page> select(String entry) {

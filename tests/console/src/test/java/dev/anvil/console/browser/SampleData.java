@@ -7,6 +7,7 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
+import dev.anvil.client.Json;
 import java.awt.Color;
 import java.awt.GradientPaint;
 import java.awt.Graphics2D;
@@ -15,6 +16,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
 import javax.imageio.ImageIO;
 
 /** Fills a store with the requests that the forms of the console send, so that each page has something to show. */
@@ -22,6 +27,8 @@ final class SampleData {
     static final String BUCKET = "reports";
     static final String EMPTY_BUCKET = "archive";
     static final String LOCKED_BUCKET = "contracts";
+    static final String SITE_BUCKET = "homepage";
+    static final String BRANCH = "homepage-autumn";
 
     private static final String README = """
             # Reports
@@ -69,12 +76,7 @@ final class SampleData {
         put(BUCKET, "factory-tour.mp4", "video/mp4", new byte[14_800_000]);
         put(BUCKET, "sales.xlsx", "", new byte[925_000]);
         put(BUCKET, "old.txt", "text/plain", "old");
-        send(
-                "POST",
-                "/buckets/" + BUCKET + "/delete",
-                RequestOptions.create()
-                        .setHeader("Content-Type", "application/json")
-                        .setData("{\"keys\": [\"old.txt\"]}"));
+        delete(BUCKET, List.of("old.txt"));
         put(LOCKED_BUCKET, "lease.txt", "text/plain", "signed");
         put("photos", "headquarters.jpg", "image/jpeg", photo());
         put("website", "index.html", "text/html", "<h1>Hello</h1>");
@@ -83,6 +85,8 @@ final class SampleData {
         post("/buckets/" + BUCKET + "/settings/lifecycle", "prefix", "logs/", "expire", "30");
         post("/buckets/" + BUCKET + "/settings/cors", "origins", "https://www.example.com", "method", "GET");
         post("/buckets/" + BUCKET + "/settings/tags", "tags", "team=finance");
+
+        createHistory();
 
         post("/access/groups", "name", "finance");
         post("/access/groups/finance", "action", "attach", "value", "arn:aws:iam::aws:policy/AmazonS3ReadOnlyAccess");
@@ -95,6 +99,62 @@ final class SampleData {
         page.context().clearCookies(new BrowserContext.ClearCookiesOptions().setName("anvil_notice"));
     }
 
+    /** Snapshots, a branch with a conflict, a restore and a deleted bucket. */
+    private void createHistory() {
+        String site = "/buckets/" + SITE_BUCKET;
+        post("/buckets", "name", SITE_BUCKET);
+        for (String key :
+                List.of("index.html", "pricing.html", "jobs.html", "css/site.css", "blog/2026/spring-release.html")) {
+            put(SITE_BUCKET, key, "text/html", ("<p>" + key + "</p>\n").repeat(100));
+        }
+        post(site + "/snapshots", "name", "before-relaunch");
+        post(site + "/snapshots/before-relaunch/lock", "until", inThreeMonths());
+        put(SITE_BUCKET, "index.html", "text/html", "<h1>Spring sale</h1>");
+        put(SITE_BUCKET, "sale.html", "text/html", "<h1>Spring sale</h1>");
+        delete(SITE_BUCKET, List.of("jobs.html", "css/site.css"));
+        postJson(site + "/history/undelete", Map.of("prefix", "css/", "keys", List.of(), "at", ""));
+        post(site + "/snapshots", "name", "spring-sale");
+        post(site + "/snapshots/schedule", "schedule", "hourly for 2 days, daily for a month");
+
+        post(site + "/branches", "name", BRANCH, "hours", "168");
+        put(BRANCH, "blog/2026/autumn-release.html", "text/html", new byte[18_400]);
+        put(BRANCH, "images/team.jpg", "image/jpeg", new byte[412_000]);
+        put(BRANCH, "css/site.css", "text/css", new byte[9_100]);
+        put(BRANCH, "pricing.html", "text/html", new byte[7_300]);
+        delete(BRANCH, List.of("sale.html"));
+        put(SITE_BUCKET, "pricing.html", "text/html", new byte[7_200]);
+
+        post("/buckets", "name", "old-exports");
+        post("/buckets/old-exports/remove");
+    }
+
+    /** Returns a value for a field with a date and a time. */
+    static String inThreeMonths() {
+        return LocalDate.now(ZoneOffset.UTC).plusMonths(3) + "T12:00";
+    }
+
+    void delete(String bucket, List<String> keys) {
+        postJson("/buckets/" + bucket + "/delete", Map.of("keys", keys));
+    }
+
+    /** Returns the time by the clock of the catalogue. */
+    String now(String bucket) {
+        return Json.parseObject(page.request()
+                        .get(origin + "/buckets/" + bucket + "/history/now")
+                        .text())
+                .get("now")
+                .getAsString();
+    }
+
+    private void postJson(String path, Map<String, ?> body) {
+        send(
+                "POST",
+                path,
+                RequestOptions.create()
+                        .setHeader("Content-Type", "application/json")
+                        .setData(Json.of(body)));
+    }
+
     void post(String path, String... form) {
         FormData data = FormData.create();
         for (int i = 0; i < form.length; i += 2) {
@@ -103,7 +163,7 @@ final class SampleData {
         send("POST", path, RequestOptions.create().setForm(data));
     }
 
-    private void put(String bucket, String key, String type, String content) {
+    void put(String bucket, String key, String type, String content) {
         put(bucket, key, type, content.getBytes(StandardCharsets.UTF_8));
     }
 

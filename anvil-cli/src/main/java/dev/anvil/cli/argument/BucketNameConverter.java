@@ -1,9 +1,9 @@
-package dev.anvil.cli.bucket;
+package dev.anvil.cli.argument;
 
 import picocli.CommandLine.ITypeConverter;
 
 /** Parses the name of a bucket, also in the form {@code s3://bucket}. */
-final class BucketNameConverter implements ITypeConverter<String> {
+public final class BucketNameConverter implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
         return text.replaceFirst("^s3://", "").replaceFirst("/$", "");

@@ -1,11 +1,11 @@
-package dev.anvil.cli.object;
+package dev.anvil.cli.argument;
 
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** A bucket with a key or prefix: {@code bucket/key} or {@code s3://bucket/key}. */
-record ObjectReference(String bucket, String key) {
-    static ObjectReference parse(String text) {
+public record ObjectReference(String bucket, String key) {
+    public static ObjectReference parse(String text) {
         String path = text.replaceFirst("^s3://", "");
         int slash = path.indexOf('/');
         return slash < 0
@@ -14,7 +14,7 @@ record ObjectReference(String bucket, String key) {
     }
 
     /** Parses a reference that must contain a key. */
-    static final class WithKey implements ITypeConverter<ObjectReference> {
+    public static final class WithKey implements ITypeConverter<ObjectReference> {
         @Override
         public ObjectReference convert(String text) {
             ObjectReference reference = parse(text);
@@ -26,7 +26,7 @@ record ObjectReference(String bucket, String key) {
     }
 
     /** Parses a reference that may consist of a bucket only. */
-    static final class WithPrefix implements ITypeConverter<ObjectReference> {
+    public static final class WithPrefix implements ITypeConverter<ObjectReference> {
         @Override
         public ObjectReference convert(String text) {
             ObjectReference reference = parse(text);

@@ -1,0 +1,119 @@
+package dev.anvil.cli.history;
+
+import dev.anvil.cli.argument.BucketNameConverter;
+import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.Table;
+import dev.anvil.client.history.Branch;
+import dev.anvil.client.history.BucketChangeInfo;
+import dev.anvil.client.history.BucketHistory;
+import dev.anvil.client.history.DurationText;
+import dev.anvil.client.history.ObjectSelection;
+import dev.anvil.client.history.SnapshotSchedule;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/** Shows the history of a bucket, and sets its retention. */
+@Command(
+        name = "history",
+        description = "Show how far a bucket can be restored and its last restores and merges, or set the retention.",
+        mixinStandardHelpOptions = true)
+public final class BucketHistoryCommand implements Callable<Integer> {
+    @Mixin
+    private final HistoryCommandMixin history = new HistoryCommandMixin();
+
+    @Parameters(paramLabel = "BUCKET", converter = BucketNameConverter.class, description = "The name of the bucket.")
+    private String bucket = "";
+
+    @Option(
+            names = "--retention",
+            paramLabel = "DURATION",
+            converter = Retention.Converter.class,
+            description =
+                    "How long deleted and overwritten objects are kept: for example 7d, off, or default. Older history is deleted for good.")
+    private @Nullable Retention retention;
+
+    /** @param duration empty for the retention of the installation */
+    private record Retention(Optional<Duration> duration) {
+        static final class Converter implements ITypeConverter<Retention> {
+            @Override
+            public Retention convert(String text) {
+                return new Retention(
+                        switch (text) {
+                            case "default" -> Optional.empty();
+                            case "off", "0" -> Optional.of(Duration.ZERO);
+                            default ->
+                                Optional.of(DurationText.parse(text)
+                                        .orElseThrow(() -> new TypeConversionException("'" + text
+                                                + "' is not a retention: write for example 12h, 7d, off or default")));
+                        });
+            }
+        }
+    }
+
+    @Override
+    public Integer call() {
+        BucketHistory state = history.send(server -> retention == null
+                ? server.describe(bucket)
+                : retention
+                        .duration()
+                        .map(duration -> server.setRetention(bucket, duration))
+                        .orElseGet(() -> server.useDefaultRetention(bucket)));
+        return history.show(
+                state, () -> settings(state) + changes(state.changes()) + massDeletion(state.massDeletion()));
+    }
+
+    private String settings(BucketHistory state) {
+        Table table = new Table("bucket", bucket);
+        Branch branch = state.branch();
+        if (branch != null) {
+            table.row("branch of", branch.baseBucket() + " as of " + HistoryText.time(branch.baseTime()));
+        }
+        table.row(
+                "retention",
+                (state.isOn() ? DurationText.format(state.retention()) : "off")
+                        + (state.defaultRetention() ? " (the default)" : ""));
+        if (state.isOn()) {
+            table.row("can be restored to", "any time since " + HistoryText.time(state.earliest()));
+        }
+        return table.row("size of the history", new HumanReadableBytes(state.historyBytes()))
+                .row("  only for snapshots and branches", new HumanReadableBytes(state.snapshotBytes()))
+                .row("snapshot schedule", SnapshotSchedule.format(state.schedules()))
+                .render();
+    }
+
+    private static String changes(List<BucketChangeInfo> changes) {
+        Table table =
+                new Table("STARTED", "CHANGE", "PREFIX", "STATE", "ADDED", "REPLACED", "DELETED", "UNDO WITH --to");
+        for (BucketChangeInfo change : changes) {
+            table.row(
+                    HistoryText.time(change.started()),
+                    HistoryText.lowerCase(change.kind()),
+                    change.prefix().isEmpty() ? "-" : HistoryText.key(change.prefix()),
+                    HistoryText.lowerCase(change.state()),
+                    change.added(),
+                    change.replaced(),
+                    change.deleted(),
+                    change.undoAt().isEmpty() ? "-" : change.undoAt());
+        }
+        return changes.isEmpty() ? "" : "\n" + table.render();
+    }
+
+    private String massDeletion(BucketHistory.@Nullable MassDeletion deletion) {
+        if (deletion == null) {
+            return "";
+        }
+        String undo = history.restoreCommand(ObjectSelection.wholeBucket(bucket), deletion.undoAt());
+        return "\nwarning: " + HistoryText.count(deletion.objects(), "object") + " were deleted or overwritten since "
+                + HistoryText.time(deletion.started()) + "\nto list them: " + undo + " --dry-run\nto undo this: "
+                + undo;
+    }
+}

@@ -1,0 +1,60 @@
+package dev.anvil.cli.history;
+
+import dev.anvil.cli.connection.ConnectionOptions;
+import dev.anvil.cli.connection.S3Access;
+import dev.anvil.cli.instance.InvokedCommandName;
+import dev.anvil.cli.output.Output;
+import dev.anvil.cli.output.ShellWord;
+import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.client.history.ObjectSelection;
+import java.util.Arrays;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+
+/** The options that all commands of this package have, and their connection to the server. */
+final class HistoryCommandMixin {
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    private final Output output = new Output();
+
+    GatewayConnection open() {
+        return connection.open();
+    }
+
+    <T> T send(Function<HistoryServiceClient, T> request) {
+        try (GatewayConnection server = open()) {
+            return request.apply(server.history());
+        }
+    }
+
+    S3Access s3() {
+        return connection.s3();
+    }
+
+    /** Prints the result, and returns the exit code for success. */
+    int show(Object result, Supplier<String> text) {
+        output.show(result, text);
+        return 0;
+    }
+
+    /** Returns a command for the same server that can be copied into a shell. */
+    String command(String... arguments) {
+        return InvokedCommandName.asTyped() + " "
+                + Stream.concat(Arrays.stream(arguments), connection.arguments().stream())
+                        .map(ShellWord::of)
+                        .collect(Collectors.joining(" "));
+    }
+
+    /** Returns the command that puts objects back to a point in time. */
+    String restoreCommand(ObjectSelection objects, String at) {
+        return objects.singleKey()
+                ? command("bucket", "restore", objects.toString(), "--single-key", "--to", at)
+                : command("bucket", "restore", objects.toString(), "--to", at);
+    }
+}

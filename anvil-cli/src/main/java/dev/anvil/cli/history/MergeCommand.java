@@ -1,0 +1,85 @@
+package dev.anvil.cli.history;
+
+import dev.anvil.cli.argument.BucketNameConverter;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.history.Branch;
+import dev.anvil.client.history.BucketChangeInfo;
+import dev.anvil.client.history.DifferencePages;
+import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.client.history.ObjectSelection;
+import dev.anvil.client.history.PlannedChange;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Applies the changes of a branch to its base bucket. */
+@Command(
+        name = "merge",
+        description =
+                "Publish the changes of a branch in the bucket from which it was created, all at the same moment.",
+        mixinStandardHelpOptions = true,
+        footer = {"", "A conflict is a key that was changed in both. Then nothing changes, and the exit code is 1."})
+public final class MergeCommand implements Callable<Integer> {
+    @Mixin
+    private final HistoryCommandMixin history = new HistoryCommandMixin();
+
+    @Parameters(
+            paramLabel = "BRANCH",
+            converter = BucketNameConverter.class,
+            description = "The branch. It continues to exist.")
+    private String name = "";
+
+    @Option(names = "--overwrite", description = "Resolve conflicts with the objects of the branch.")
+    private boolean overwrite;
+
+    @Mixin
+    private final ChangeMixin change = new ChangeMixin();
+
+    @Override
+    public Integer call() {
+        return history.send(this::merge);
+    }
+
+    private int merge(HistoryServiceClient server) {
+        Branch branch = server.describe(name).branch();
+        if (branch == null) {
+            throw new ClientFailure(
+                    "bucket " + name + " is not a branch: `anvil bucket branch list " + name + "` lists its branches");
+        }
+        String target = branch.baseBucket();
+        String subject = name + " into " + target;
+        PlannedChange planned = server.merge(branch, overwrite);
+        if (change.isDryRun()) {
+            DifferencePages.Summary summary = change.preview(planned);
+            var _ = history.show(summary, () -> ChangeMixin.previewText(summary, "merging " + subject));
+            if (summary.conflicts() > 0 && !overwrite) {
+                throw new ClientFailure("the merge would be refused because of "
+                        + HistoryText.count(summary.conflicts(), "conflict") + ". " + advice(target));
+            }
+            return 0;
+        }
+        BucketChangeInfo merged = ChangeMixin.run(planned, target);
+        if (merged.state() == BucketChangeInfo.State.CONFLICT) {
+            var _ = history.show(
+                    new ChangeMixin.Report(target, merged, null),
+                    () -> merged.conflicts().stream()
+                            .map(key -> "conflict: " + HistoryText.key(key))
+                            .collect(Collectors.joining("\n")));
+            throw new ClientFailure(
+                    name + " was not merged because of conflicts; --dry-run lists all of them. " + advice(target));
+        }
+        return ChangeMixin.report(
+                history,
+                ObjectSelection.wholeBucket(target),
+                merged,
+                "merged " + subject,
+                "nothing to merge: " + name + " has no new changes");
+    }
+
+    private String advice(String target) {
+        return "These keys were also changed in " + target + ": use --overwrite to replace them with those of " + name;
+    }
+}

@@ -1,0 +1,116 @@
+package dev.anvil.cli.history;
+
+import dev.anvil.cli.argument.BucketNameConverter;
+import dev.anvil.cli.argument.ObjectReference;
+import dev.anvil.cli.argument.PointInTimeArgument;
+import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.history.BucketChangeInfo;
+import dev.anvil.client.history.DifferencePages;
+import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.client.history.ObjectSelection;
+import dev.anvil.client.history.PlannedChange;
+import dev.anvil.model.PointInTime;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Puts a bucket or a prefix back to an earlier state. */
+@Command(
+        name = "restore",
+        description = "Put a bucket, or the objects with a prefix, back to an earlier state.",
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "All objects change at the same moment. Objects that did not exist then are deleted, and stay in the history, so that the restore can be undone.",
+            "",
+            "Examples:",
+            "  anvil bucket restore photos --to '2h ago' --dry-run",
+            "  anvil bucket restore photos/2026/ --to 'yesterday 18:00'",
+            "  anvil bucket restore photos --to before-import --into photos-old"
+        })
+public final class RestoreCommand implements Callable<Integer> {
+    @Mixin
+    private final HistoryCommandMixin history = new HistoryCommandMixin();
+
+    @Parameters(
+            paramLabel = "BUCKET[/PREFIX]",
+            converter = ObjectReference.WithPrefix.class,
+            description = "The bucket or the prefix to restore.")
+    private ObjectReference location = new ObjectReference("", "");
+
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "WHEN",
+            converter = PointInTimeArgument.class,
+            description = "For example " + PointInTimeArgument.FORMS + ".")
+    private PointInTime to = new PointInTime.Time(Instant.EPOCH);
+
+    @Option(names = "--single-key", description = "Restore only the object whose key is PREFIX.")
+    private boolean singleKey;
+
+    @Option(
+            names = "--into",
+            paramLabel = "NEW-BUCKET",
+            converter = BucketNameConverter.class,
+            description = "Create this bucket for the objects, and leave BUCKET as it is.")
+    private @Nullable String into;
+
+    @Mixin
+    private final ChangeMixin change = new ChangeMixin();
+
+    @Override
+    public Integer call() {
+        if (singleKey && location.key().isEmpty()) {
+            throw new ClientFailure("--single-key needs an object: write BUCKET/KEY");
+        }
+        ObjectSelection objects = new ObjectSelection(location.bucket(), location.key(), singleKey);
+        try (GatewayConnection server = history.open()) {
+            return into == null ? restore(server.history(), objects) : restoreInto(server, objects, into);
+        }
+    }
+
+    private int restore(HistoryServiceClient server, ObjectSelection objects) {
+        PlannedChange planned = server.restore(objects, to.toString());
+        String subject = objects + " to " + HistoryText.point(to);
+        if (change.isDryRun()) {
+            DifferencePages.Summary summary = change.preview(planned);
+            return history.show(summary, () -> ChangeMixin.previewText(summary, "restoring " + subject));
+        }
+        return ChangeMixin.report(
+                history,
+                objects,
+                ChangeMixin.run(planned, objects.bucket()),
+                "restored " + subject,
+                "nothing to restore: " + objects + " has not changed since " + HistoryText.point(to));
+    }
+
+    private int restoreInto(GatewayConnection server, ObjectSelection objects, String target) {
+        if (change.isDryRun()) {
+            DifferencePages.Summary summary = change.preview(server.objects(), objects, to);
+            return history.show(
+                    summary,
+                    () -> ChangeMixin.previewText(
+                            summary, "restoring " + objects + " as of " + HistoryText.point(to) + " into " + target));
+        }
+        if (target.equals(objects.bucket())) {
+            throw new ClientFailure("--into needs the name of a new bucket; omit it to restore " + target + " itself");
+        }
+        // An invalid bucket or point in time is refused here, before an empty bucket is left behind.
+        var _ = server.history().restore(objects, to.toString()).dryRun().summarize(0, _ -> false);
+        server.buckets().create(target, "");
+        BucketChangeInfo restored =
+                ChangeMixin.run(server.history().restoreInto(objects, to.toString(), target), target);
+        return history.show(
+                new ChangeMixin.Report(target, restored, null),
+                () -> "created bucket " + target + " with " + HistoryText.count(restored.added(), "object") + " ("
+                        + new HumanReadableBytes(restored.bytes()) + ") from " + objects + " as of "
+                        + HistoryText.point(to));
+    }
+}

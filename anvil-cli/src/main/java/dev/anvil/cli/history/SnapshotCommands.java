@@ -1,0 +1,238 @@
+package dev.anvil.cli.history;
+
+import dev.anvil.cli.argument.BucketNameConverter;
+import dev.anvil.cli.argument.Expiry;
+import dev.anvil.cli.argument.PointInTimeArgument;
+import dev.anvil.cli.output.Table;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.history.Snapshot;
+import dev.anvil.client.history.SnapshotSchedule;
+import dev.anvil.model.PointInTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/** The commands for snapshots. */
+@Command(
+        name = "snapshot",
+        aliases = "snapshots",
+        description = "Keep the state of a bucket under a name: now, regularly, or locked against deletion.",
+        mixinStandardHelpOptions = true)
+public final class SnapshotCommands {
+    private static final String LOCK_END = "a date such as 2027-01-31 (UTC), or a duration such as 30d";
+
+    @Command(
+            name = "create",
+            description = "Create a snapshot. It copies nothing, and needs space only when objects change.",
+            mixinStandardHelpOptions = true)
+    int create(
+            @Mixin HistoryCommandMixin history,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "BUCKET",
+                            converter = BucketNameConverter.class,
+                            description = "The name of the bucket.")
+                    String bucket,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description =
+                                    "Up to 32 characters of a-z, 0-9 and '-', beginning with a letter (default: a name with the time).")
+                    String name,
+            @Option(
+                            names = "--lock-until",
+                            paramLabel = "WHEN",
+                            converter = Expiry.Converter.class,
+                            description = "Lock the snapshot until " + LOCK_END + ". A lock cannot be shortened.")
+                    @Nullable
+                    Expiry lock) {
+        Instant lockedUntil = lock == null ? null : endOf(lock);
+        Snapshot snapshot = history.send(server -> server.createSnapshot(bucket, name, lockedUntil));
+        return history.show(
+                snapshot,
+                () -> "snapshot " + snapshot.name() + " of " + bucket + " created"
+                        + (lockedUntil == null ? "" : ", locked until " + HistoryText.time(lockedUntil))
+                        + (snapshot.bucketName().isEmpty()
+                                ? "\nS3 clients read it with the header x-anvil-at: " + snapshot.name()
+                                : "\nS3 clients read it as the bucket " + snapshot.bucketName()));
+    }
+
+    private static Instant endOf(Expiry lock) {
+        return lock.at().orElseThrow(() -> new ClientFailure("a lock needs an end: give " + LOCK_END));
+    }
+
+    @Command(
+            name = "list",
+            aliases = "ls",
+            description = "List the snapshots of a bucket, the newest first.",
+            mixinStandardHelpOptions = true)
+    int list(
+            @Mixin HistoryCommandMixin history,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "BUCKET",
+                            converter = BucketNameConverter.class,
+                            description = "The name of the bucket.")
+                    String bucket) {
+        List<Snapshot> snapshots = history.send(server -> server.snapshots(bucket));
+        return history.show(snapshots, () -> {
+            Table table = new Table("NAME", "CREATED", "LOCKED UNTIL", "EXPIRES", "BUCKET FOR S3 CLIENTS");
+            snapshots.forEach(snapshot -> table.row(
+                    snapshot.name(),
+                    HistoryText.time(snapshot.created()),
+                    HistoryText.time(snapshot.lockedUntil()),
+                    HistoryText.time(snapshot.expires()),
+                    snapshot.bucketName().isEmpty() ? "-" : snapshot.bucketName()));
+            return snapshots.isEmpty()
+                    ? "no snapshots; create one with `anvil bucket snapshot create " + bucket + "`"
+                    : table.render();
+        });
+    }
+
+    @Command(
+            name = "delete",
+            aliases = "rm",
+            description = "Delete a snapshot. Objects that only this snapshot has kept are deleted for good.",
+            mixinStandardHelpOptions = true)
+    int delete(
+            @Mixin HistoryCommandMixin history,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "BUCKET",
+                            converter = BucketNameConverter.class,
+                            description = "The name of the bucket.")
+                    String bucket,
+            @Parameters(index = "1", paramLabel = "NAME", description = "The name of the snapshot.") String name) {
+        try (GatewayConnection server = history.open()) {
+            server.history().deleteSnapshot(bucket, name);
+        }
+        return history.show(Map.of("deleted", name), () -> "snapshot " + name + " of " + bucket + " deleted");
+    }
+
+    @Command(
+            name = "diff",
+            description = "List the objects that have changed since a snapshot, or between two.",
+            mixinStandardHelpOptions = true)
+    int diff(
+            @Mixin HistoryCommandMixin history,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "BUCKET",
+                            converter = BucketNameConverter.class,
+                            description = "The name of the bucket.")
+                    String bucket,
+            @Parameters(
+                            index = "1",
+                            paramLabel = "FROM",
+                            converter = PointInTimeArgument.class,
+                            description = "A snapshot or a time.")
+                    PointInTime from,
+            @Parameters(
+                            index = "2",
+                            arity = "0..1",
+                            paramLabel = "TO",
+                            converter = PointInTimeArgument.class,
+                            description = "A snapshot or a time (default: the present).")
+                    @Nullable
+                    PointInTime to,
+            @Option(
+                            names = "--prefix",
+                            paramLabel = "PREFIX",
+                            defaultValue = "",
+                            description = "Compare only the objects with this prefix.")
+                    String prefix,
+            @Mixin DifferenceListMixin differences) {
+        return differences.show(
+                history,
+                server -> server.diff(bucket, from.toString(), bucket, to == null ? "" : to.toString(), prefix));
+    }
+
+    @Command(
+            name = "lock",
+            description =
+                    "Protect a snapshot and its objects from deletion, also by administrators. A lock cannot be shortened.",
+            mixinStandardHelpOptions = true)
+    int lock(
+            @Mixin HistoryCommandMixin history,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "BUCKET",
+                            converter = BucketNameConverter.class,
+                            description = "The name of the bucket.")
+                    String bucket,
+            @Parameters(index = "1", paramLabel = "NAME", description = "The name of the snapshot.") String name,
+            @Option(
+                            names = "--until",
+                            required = true,
+                            paramLabel = "WHEN",
+                            converter = Expiry.Converter.class,
+                            description = "The end of the lock: " + LOCK_END + ".")
+                    Expiry until) {
+        Instant end = endOf(until);
+        Snapshot snapshot = history.send(server -> server.lockSnapshot(bucket, name, end));
+        return history.show(
+                snapshot,
+                () -> "snapshot " + name + " of " + bucket + " is locked until "
+                        + HistoryText.time(snapshot.lockedUntil()));
+    }
+
+    @Command(
+            name = "schedule",
+            description = "Create snapshots regularly, or show the schedule.",
+            mixinStandardHelpOptions = true,
+            footer = {
+                "",
+                "A new schedule replaces the present one. Existing snapshots stay until they expire.",
+                "",
+                "Examples:",
+                "  anvil bucket snapshot schedule photos 'hourly for 2 days, daily for a month'",
+                "  anvil bucket snapshot schedule backups 'every 6h for 30 days locked'",
+                "  anvil bucket snapshot schedule photos off"
+            })
+    int schedule(
+            @Mixin HistoryCommandMixin history,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "BUCKET",
+                            converter = BucketNameConverter.class,
+                            description = "The name of the bucket.")
+                    String bucket,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            paramLabel = "SCHEDULE",
+                            converter = Schedules.Converter.class,
+                            description = "Rules 'INTERVAL for DURATION [locked]' with commas between them, or off.")
+                    @Nullable
+                    Schedules wanted) {
+        List<SnapshotSchedule> schedules = history.send(
+                        server -> wanted == null ? server.describe(bucket) : server.setSchedules(bucket, wanted.all()))
+                .schedules();
+        return history.show(
+                schedules, () -> "snapshot schedule of " + bucket + ": " + SnapshotSchedule.format(schedules));
+    }
+
+    /** One argument with any number of schedules. */
+    record Schedules(List<SnapshotSchedule> all) {
+        static final class Converter implements ITypeConverter<Schedules> {
+            @Override
+            public Schedules convert(String text) {
+                try {
+                    return new Schedules(SnapshotSchedule.parseAll(text));
+                } catch (IllegalArgumentException e) {
+                    throw new TypeConversionException(e.getMessage());
+                }
+            }
+        }
+    }
+}

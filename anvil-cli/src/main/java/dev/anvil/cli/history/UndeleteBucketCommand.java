@@ -1,0 +1,82 @@
+package dev.anvil.cli.history;
+
+import dev.anvil.cli.argument.BucketNameConverter;
+import dev.anvil.cli.argument.PointInTimeArgument;
+import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.Table;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.history.BucketChangeInfo;
+import dev.anvil.client.history.DeletedBucketInfo;
+import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.client.history.ObjectSelection;
+import dev.anvil.model.PointInTime;
+import io.grpc.StatusRuntimeException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists deleted buckets, and brings one back. */
+@Command(
+        name = "undelete",
+        description = "Bring a deleted bucket back with its objects, or list the deleted buckets.",
+        mixinStandardHelpOptions = true)
+public final class UndeleteBucketCommand implements Callable<Integer> {
+    @Mixin
+    private final HistoryCommandMixin history = new HistoryCommandMixin();
+
+    @Parameters(
+            paramLabel = "BUCKET",
+            arity = "0..1",
+            converter = BucketNameConverter.class,
+            description = "The deleted bucket. Without it, the command lists the buckets that can be brought back.")
+    private @Nullable String bucket;
+
+    @Option(
+            names = "--since",
+            paramLabel = "WHEN",
+            converter = PointInTimeArgument.class,
+            description =
+                    "Bring back only the objects that were deleted after this time (default: all that the history has).")
+    private @Nullable PointInTime since;
+
+    @Override
+    public Integer call() {
+        String name = bucket;
+        return name == null ? list() : history.send(server -> undelete(server, name));
+    }
+
+    private int list() {
+        List<DeletedBucketInfo> buckets = history.send(HistoryServiceClient::deletedBuckets);
+        return history.show(buckets, () -> {
+            Table table = new Table("NAME", "DELETED", "KEPT UNTIL");
+            buckets.forEach(
+                    each -> table.row(each.name(), HistoryText.time(each.deleted()), HistoryText.time(each.expires())));
+            return buckets.isEmpty()
+                    ? "no deleted buckets are kept"
+                    : table.render() + "to bring one back: " + history.command("bucket", "undelete", "NAME");
+        });
+    }
+
+    private int undelete(HistoryServiceClient server, String name) {
+        var _ = server.undeleteBucket(name);
+        BucketChangeInfo undeleted;
+        try {
+            undeleted = ChangeMixin.run(
+                    server.undelete(ObjectSelection.wholeBucket(name), since == null ? "" : since.toString()), name);
+        } catch (StatusRuntimeException e) {
+            throw new ClientFailure(
+                    "bucket " + name + " is back, but still empty (" + e.getMessage()
+                            + "). To bring its objects back, run: "
+                            + history.command("object", "undelete", "--recursive", name),
+                    e);
+        }
+        return history.show(
+                new ChangeMixin.Report(name, undeleted, null),
+                () -> "brought back bucket " + name + " with " + HistoryText.count(undeleted.added(), "object") + " ("
+                        + new HumanReadableBytes(undeleted.bytes()) + ")");
+    }
+}

@@ -1,0 +1,95 @@
+package dev.anvil.cli.history;
+
+import dev.anvil.cli.argument.ObjectReference;
+import dev.anvil.cli.argument.PointInTimeArgument;
+import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.history.BucketChangeInfo;
+import dev.anvil.client.history.DifferencePages;
+import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.client.history.ObjectSelection;
+import dev.anvil.client.history.PlannedChange;
+import dev.anvil.model.PointInTime;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Brings deleted objects back. */
+@Command(
+        name = "undelete",
+        description = "Bring deleted objects back. No other object changes.",
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "For overwritten objects use `anvil bucket restore`.",
+            "",
+            "Examples:",
+            "  anvil object undelete photos/cat.jpg",
+            "  anvil object undelete --recursive photos/2026/ --since '10m ago'"
+        })
+public final class UndeleteObjectsCommand implements Callable<Integer> {
+    @Mixin
+    private final HistoryCommandMixin history = new HistoryCommandMixin();
+
+    @Parameters(
+            paramLabel = "BUCKET/KEY",
+            converter = ObjectReference.WithPrefix.class,
+            description = "The deleted object; with --recursive a bucket or a prefix.")
+    private ObjectReference location = new ObjectReference("", "");
+
+    @Option(
+            names = {"-r", "--recursive"},
+            description = "Bring back all deleted objects with this prefix.")
+    private boolean recursive;
+
+    @Option(
+            names = "--since",
+            paramLabel = "WHEN",
+            converter = PointInTimeArgument.class,
+            description =
+                    "Only objects that were deleted after this time (default: all that the history has). For example "
+                            + PointInTimeArgument.FORMS + ".")
+    private @Nullable PointInTime since;
+
+    @Mixin
+    private final ChangeMixin change = new ChangeMixin();
+
+    @Override
+    public Integer call() {
+        if (!recursive && location.key().isEmpty()) {
+            throw new ClientFailure(
+                    "'" + location.bucket() + "' is a bucket: use --recursive to bring back all its deleted"
+                            + " objects, or `anvil bucket undelete` if the bucket itself was deleted");
+        }
+        ObjectSelection objects = new ObjectSelection(location.bucket(), location.key(), !recursive);
+        return history.send(server -> undelete(server, objects));
+    }
+
+    private int undelete(HistoryServiceClient server, ObjectSelection objects) {
+        PlannedChange planned = server.undelete(objects, since == null ? "" : since.toString());
+        if (change.isDryRun()) {
+            DifferencePages.Summary summary = change.preview(planned);
+            return history.show(summary, () -> ChangeMixin.previewText(summary, "undeleting " + objects));
+        }
+        BucketChangeInfo undeleted = ChangeMixin.run(planned, objects.bucket());
+        if (undeleted.objects() == 0) {
+            throw new ClientFailure(nothingFound(objects));
+        }
+        String undo = history.restoreCommand(objects, undeleted.undoAt());
+        return history.show(
+                new ChangeMixin.Report(objects.bucket(), undeleted, undo),
+                () -> "brought back " + (recursive ? HistoryText.count(undeleted.added(), "object") + " in " : "")
+                        + objects + " (" + new HumanReadableBytes(undeleted.bytes()) + ")\nto undo this: " + undo);
+    }
+
+    private String nothingFound(ObjectSelection objects) {
+        return "the history has no object " + (recursive ? "in " : "") + objects + " that is deleted"
+                + (since == null ? "" : " since " + HistoryText.point(since)) + ". "
+                + (recursive ? "" : "For a folder add --recursive. ")
+                + "For overwritten objects use `anvil bucket restore`; `anvil bucket history " + objects.bucket()
+                + "` shows how far the history goes back";
+    }
+}

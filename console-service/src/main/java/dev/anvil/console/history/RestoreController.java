@@ -1,0 +1,133 @@
+package dev.anvil.console.history;
+
+import dev.anvil.client.history.BucketChangeInfo;
+import dev.anvil.client.history.Difference;
+import dev.anvil.client.history.DifferencePages;
+import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.client.history.ObjectSelection;
+import dev.anvil.client.history.PlannedChange;
+import dev.anvil.console.page.Notice;
+import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.session.ConsoleSession;
+import dev.anvil.model.PointInTime;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseBody;
+
+/** Restores and undeletes files, folders and buckets. */
+@Controller
+final class RestoreController {
+    private static final int MAX_LISTED = 50;
+
+    /** The number of selected files and folders that one request changes one after the other. */
+    private static final int MAX_CHANGES = 20;
+
+    /** The number of keys that a dry run keeps in memory to compare them with a selection. */
+    private static final int MAX_COMPARED = 2_000;
+
+    private final SignedInGatewayClient api;
+
+    RestoreController(SignedInGatewayClient api) {
+        this.api = api;
+    }
+
+    /**
+     * @param prefix the folder that contains the keys; without keys, all objects with this prefix are meant
+     * @param keys keys of objects, and prefixes of folders, which end with a slash
+     * @param at the point in time to restore, or after which the objects were deleted
+     */
+    record Selection(String prefix, List<String> keys, String at) {
+        Selection {
+            keys = List.copyOf(keys);
+        }
+    }
+
+    record CatalogueTime(String now) {}
+
+    /** Returns the dialog that lists what a restore would change. */
+    @GetMapping("/buckets/{bucket}/history/restore")
+    String preview(
+            @PathVariable String bucket,
+            @RequestParam(defaultValue = "") String prefix,
+            @RequestParam PointInTime at,
+            ConsoleSession session,
+            Model model) {
+        HistoryServiceClient history = api.history(session);
+        ObjectSelection objects = new ObjectSelection(bucket, prefix, false);
+        model.addAttribute("objects", objects);
+        model.addAttribute("at", at);
+        model.addAttribute("undoable", history.describe(bucket).isOn());
+        model.addAttribute("summary", BoundedChanges.preview(history.restore(objects, at.toString()), MAX_LISTED));
+        return "history/restore :: preview";
+    }
+
+    /** Scripts ask for the time before they delete files, so that an undo brings back no earlier deletions. */
+    @GetMapping("/buckets/{bucket}/history/now")
+    @ResponseBody
+    CatalogueTime now(@PathVariable String bucket, ConsoleSession session) {
+        return new CatalogueTime(api.history(session).describe(bucket).now().toString());
+    }
+
+    @PostMapping("/buckets/{bucket}/history/restore")
+    @ResponseBody
+    ChangeOutcome restore(@PathVariable String bucket, @RequestBody Selection selection, ConsoleSession session) {
+        return change(bucket, selection, objects -> api.history(session).restore(objects, selection.at()));
+    }
+
+    @PostMapping("/buckets/{bucket}/history/undelete")
+    @ResponseBody
+    ChangeOutcome undelete(@PathVariable String bucket, @RequestBody Selection selection, ConsoleSession session) {
+        return change(bucket, selection, objects -> api.history(session).undelete(objects, selection.at()));
+    }
+
+    private static ChangeOutcome change(
+            String bucket, Selection selection, Function<ObjectSelection, PlannedChange> plan) {
+        List<String> keys = selection.keys();
+        PlannedChange wholeFolder = plan.apply(new ObjectSelection(bucket, selection.prefix(), false));
+        if (keys.isEmpty() || (keys.size() > MAX_CHANGES && changesOnlySelected(wholeFolder, selection))) {
+            return ChangeOutcome.of(List.of(BoundedChanges.run(wholeFolder)), List.of());
+        }
+        List<BucketChangeInfo> changes = new ArrayList<>();
+        // A bucket has one change at a time, so the next one cannot start before a large one has ended.
+        while (changes.size() < Math.min(keys.size(), MAX_CHANGES)
+                && (changes.isEmpty() || changes.getLast().hasEnded())) {
+            String key = keys.get(changes.size());
+            changes.add(BoundedChanges.run(plan.apply(new ObjectSelection(bucket, key, !key.endsWith("/")))));
+        }
+        return ChangeOutcome.of(changes, keys.subList(changes.size(), keys.size()));
+    }
+
+    /** After "Select all", one change of the folder usually has the same effect as thousands for its files. */
+    private static boolean changesOnlySelected(PlannedChange wholeFolder, Selection selection) {
+        Set<String> selected = Set.copyOf(selection.keys());
+        DifferencePages.Summary summary = BoundedChanges.preview(wholeFolder, MAX_COMPARED);
+        return summary.complete()
+                && summary.omitted() == 0
+                && summary.differences().stream().map(Difference::key).allMatch(key -> {
+                    int slash = key.indexOf('/', selection.prefix().length());
+                    return selected.contains(key) || selected.contains(key.substring(0, slash + 1));
+                });
+    }
+
+    /** Brings a deleted bucket back with the files that its history still has. */
+    @PostMapping("/buckets/{bucket}/history/undelete-bucket")
+    String undeleteBucket(@PathVariable String bucket, ConsoleSession session, HttpServletResponse response) {
+        HistoryServiceClient history = api.history(session);
+        var _ = history.undeleteBucket(bucket);
+        BucketChangeInfo files = BoundedChanges.run(history.undelete(ObjectSelection.wholeBucket(bucket), ""));
+        Notice.success(
+                response,
+                "Restored the bucket " + bucket + (files.isVisible() ? "" : ". Its files appear in a moment"));
+        return "redirect:/buckets/{bucket}";
+    }
+}

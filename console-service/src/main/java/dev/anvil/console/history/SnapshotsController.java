@@ -1,0 +1,114 @@
+package dev.anvil.console.history;
+
+import dev.anvil.client.history.BucketHistory;
+import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.client.history.Snapshot;
+import dev.anvil.client.history.SnapshotSchedule;
+import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.ProblemException;
+import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.session.ConsoleSession;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The snapshots of a bucket, and their schedule. */
+@Controller
+final class SnapshotsController {
+    private static final String LIST = "redirect:/buckets/{bucket}/snapshots";
+
+    private final SignedInGatewayClient api;
+
+    SnapshotsController(SignedInGatewayClient api) {
+        this.api = api;
+    }
+
+    @GetMapping("/buckets/{bucket}/snapshots")
+    String snapshots(@PathVariable String bucket, ConsoleSession session, Model model) {
+        HistoryServiceClient client = api.history(session);
+        BucketHistory history = client.describe(bucket);
+        model.addAttribute("access", api.buckets(session).describe(bucket, ""));
+        model.addAttribute("history", history);
+        model.addAttribute(
+                "schedule", history.schedules().isEmpty() ? "" : SnapshotSchedule.format(history.schedules()));
+        model.addAttribute("snapshots", client.snapshots(bucket));
+        return "history/snapshots";
+    }
+
+    @PostMapping("/buckets/{bucket}/snapshots")
+    String create(
+            @PathVariable String bucket,
+            @RequestParam(defaultValue = "") String name,
+            ConsoleSession session,
+            HttpServletResponse response) {
+        Snapshot created = api.history(session).createSnapshot(bucket, name.strip(), null);
+        Notice.success(response, "Created the snapshot " + created.name());
+        return LIST;
+    }
+
+    @GetMapping("/buckets/{bucket}/snapshots/{name}/lock")
+    String lockDialog(@PathVariable String bucket, @PathVariable String name, Model model) {
+        model.addAttribute("bucket", bucket);
+        model.addAttribute("name", name);
+        return "history/snapshots :: lock";
+    }
+
+    /** @param until a local time in the time zone of the browser */
+    @PostMapping("/buckets/{bucket}/snapshots/{name}/lock")
+    String lock(
+            @PathVariable String bucket,
+            @PathVariable String name,
+            @RequestParam String until,
+            @RequestParam(defaultValue = "UTC") String zone,
+            ConsoleSession session,
+            HttpServletResponse response) {
+        Instant end;
+        try {
+            end = LocalDateTime.parse(until).atZone(ZoneId.of(zone)).toInstant();
+        } catch (DateTimeException _) {
+            throw new ProblemException(
+                    HttpStatus.BAD_REQUEST, "The date is not valid", "Choose a date and a time in the future.");
+        }
+        var _ = api.history(session).lockSnapshot(bucket, name, end);
+        Notice.success(response, "Locked the snapshot " + name);
+        return LIST;
+    }
+
+    @PostMapping("/buckets/{bucket}/snapshots/{name}/delete")
+    String delete(
+            @PathVariable String bucket,
+            @PathVariable String name,
+            ConsoleSession session,
+            HttpServletResponse response) {
+        api.history(session).deleteSnapshot(bucket, name);
+        Notice.success(response, "Deleted the snapshot " + name);
+        return LIST;
+    }
+
+    @PostMapping("/buckets/{bucket}/snapshots/schedule")
+    String schedule(
+            @PathVariable String bucket,
+            @RequestParam(defaultValue = "off") String schedule,
+            ConsoleSession session,
+            HttpServletResponse response) {
+        List<SnapshotSchedule> schedules;
+        try {
+            schedules = SnapshotSchedule.parseAll(schedule);
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(HttpStatus.BAD_REQUEST, "The schedule is not valid", e.getMessage() + ".");
+        }
+        var _ = api.history(session).setSchedules(bucket, schedules);
+        Notice.success(response, "Saved the schedule");
+        return LIST;
+    }
+}

@@ -1,0 +1,87 @@
+// Restores, undeletions and merges, each with a notice that can undo it.
+
+import {ask, call, notify, url, visit} from './app.js';
+
+function files(count) {
+  return count === 1 ? '1 file' : `${count.toLocaleString('en')} files`;
+}
+
+/** Returns the time of the catalogue. Files that are deleted afterwards can be brought back with it. */
+export async function catalogueTime(bucket) {
+  return (await call('GET', `/buckets/${bucket}/history/now`)).now;
+}
+
+/**
+ * Restores or undeletes a selection in as many requests as necessary, and returns {objects, undoAt, pending}.
+ * The selection is {bucket, prefix, keys}; without keys it means all files with the prefix.
+ */
+async function change(action, {bucket, prefix, keys}, at) {
+  const outcome = {objects: 0, undoAt: '', pending: false};
+  let remaining = keys;
+  do {
+    const answer = await call('POST', `/buckets/${bucket}/history/${action}`, {prefix, keys: remaining, at});
+    outcome.objects += answer.objects;
+    outcome.undoAt ||= answer.undoAt;
+    outcome.pending = answer.pending;
+    remaining = answer.remaining;
+  } while (remaining.length);
+  return outcome;
+}
+
+/** Shows the present state of a selection, and a notice. */
+function report(outcome, verb, selection, undoable) {
+  visit(url(`/buckets/${selection.bucket}`, {prefix: selection.prefix.slice(0, selection.prefix.lastIndexOf('/') + 1)}));
+  if (outcome.pending) {
+    notify('success', 'Many files are affected. They all change at once when the store is ready; reload the page then.');
+  } else if (outcome.objects === 0) {
+    notify('success', 'No file had to be changed');
+  } else {
+    const undo = () => change('restore', selection, outcome.undoAt)
+        .then(undone => report(undone, 'Put back', selection, false), failure => notify('problem', failure.message));
+    notify('success', `${verb} ${files(outcome.objects)}`, undoable && {label: 'Undo', run: undo});
+  }
+}
+
+export async function restore(selection, at, undoable) {
+  report(await change('restore', selection, at), 'Restored', selection, undoable);
+}
+
+/** Brings back the files of a selection that were deleted after a time. */
+export async function undelete(selection, since) {
+  report(await change('undelete', selection, since), 'Restored', selection, false);
+}
+
+/** An element around a form, whose button is disabled while `run` works. */
+class ChangeForm extends HTMLElement {
+  connectedCallback() {
+    this.addEventListener('submit', async event => {
+      event.preventDefault();
+      event.submitter.disabled = true;
+      try {
+        await this.run(event.target, this.dataset.undoable === 'true');
+      } catch (failure) {
+        notify('problem', failure.message);
+      }
+      event.submitter.disabled = false;
+      this.closest('dialog')?.close();
+    });
+  }
+}
+
+customElements.define('anvil-restore', class extends ChangeForm {
+  async run(form, undoable) {
+    const {bucket, prefix = '', key, at} = this.dataset;
+    // The dialog for a prefix has said so already.
+    if (!key || undoable || await ask('Replace the present file? This cannot be undone.', 'Restore')) {
+      await restore({bucket, prefix, keys: key ? [key] : []}, at, undoable);
+    }
+  }
+});
+
+customElements.define('anvil-merge', class extends ChangeForm {
+  async run(form, undoable) {
+    const {branch, bucket} = this.dataset;
+    const outcome = await call('POST', `/buckets/${branch}/merge`, {overwrite: Boolean(form.elements.overwrite?.checked)});
+    report(outcome, 'Merged', {bucket, prefix: '', keys: []}, undoable);
+  }
+});

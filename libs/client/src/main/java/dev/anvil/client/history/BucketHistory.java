@@ -1,0 +1,65 @@
+package dev.anvil.client.history;
+
+import dev.anvil.api.v1.History;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings and the state of a bucket's history.
+ *
+ * @param retention how long deleted and overwritten objects are kept; zero if the history is off
+ * @param defaultRetention whether the retention is that of the installation
+ * @param earliest the earliest time that can be read and restored, apart from snapshots
+ * @param now the clock of the catalogue
+ * @param snapshotBytes the part of {@code historyBytes} that only snapshots and branches keep
+ * @param branch null unless the bucket is a branch
+ * @param changes the last restores, undeletions and merges, the newest first
+ */
+public record BucketHistory(
+        Duration retention,
+        boolean defaultRetention,
+        Instant earliest,
+        Instant now,
+        long historyBytes,
+        long snapshotBytes,
+        List<SnapshotSchedule> schedules,
+        @Nullable Branch branch,
+        List<BucketChangeInfo> changes,
+        @Nullable MassDeletion massDeletion) {
+    /**
+     * Clients have deleted or overwritten unusually many objects.
+     *
+     * @param undoAt the last point in time before they began
+     */
+    public record MassDeletion(String undoAt, Instant started, long objects) {}
+
+    public BucketHistory {
+        schedules = List.copyOf(schedules);
+        changes = List.copyOf(changes);
+    }
+
+    /** Returns whether deletions can be undone. */
+    public boolean isOn() {
+        return retention.isPositive();
+    }
+
+    static BucketHistory of(History message) {
+        var deletion = message.getMassDeletion();
+        return new BucketHistory(
+                ProtoTimes.duration(message.getRetention()),
+                message.getDefaultRetention(),
+                ProtoTimes.instant(message.getEarliest()),
+                ProtoTimes.instant(message.getNow()),
+                message.getHistoryBytes(),
+                message.getSnapshotBytes(),
+                message.getSchedulesList().stream().map(SnapshotSchedule::of).toList(),
+                message.hasBranch() ? Branch.of(message.getBranch()) : null,
+                message.getChangesList().stream().map(BucketChangeInfo::of).toList(),
+                message.hasMassDeletion()
+                        ? new MassDeletion(
+                                deletion.getUndoAt(), ProtoTimes.instant(deletion.getStarted()), deletion.getObjects())
+                        : null);
+    }
+}

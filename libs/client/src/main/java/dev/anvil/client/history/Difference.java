@@ -1,0 +1,28 @@
+package dev.anvil.client.history;
+
+/**
+ * A key whose object differs between two states.
+ *
+ * @param size the size in the second state, or in the first one if the object is deleted
+ * @param conflict in a merge: whether the target has changed the key as well
+ */
+public record Difference(String key, Kind kind, long size, boolean conflict) {
+    /** What the second state has done with the object. */
+    public enum Kind {
+        ADDED,
+        REPLACED,
+        DELETED
+    }
+
+    static Difference of(dev.anvil.api.v1.Difference message) {
+        return new Difference(
+                message.getKey(),
+                switch (message.getKind()) {
+                    case ADDED -> Kind.ADDED;
+                    case REPLACED, KIND_UNSPECIFIED, UNRECOGNIZED -> Kind.REPLACED;
+                    case DELETED -> Kind.DELETED;
+                },
+                message.getSize(),
+                message.getConflict());
+    }
+}

@@ -1,0 +1,99 @@
+package dev.anvil.client.history;
+
+import dev.anvil.api.v1.Differences;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+
+/** The differences between two states, which the server returns page by page. */
+public final class DifferencePages {
+    private final Function<String, Differences> pages;
+
+    /** @param pages returns the page for a token; the first token is empty */
+    DifferencePages(Function<String, Differences> pages) {
+        this.pages = pages;
+    }
+
+    /**
+     * The totals of a comparison, and its first differences.
+     *
+     * @param bytes the size of the added objects and of those that replace others
+     * @param differences the conflicts, then the other differences, each in the order of their keys
+     * @param complete whether the totals include all pages
+     */
+    public record Summary(
+            long added,
+            long replaced,
+            long deleted,
+            long bytes,
+            long deletedBytes,
+            long conflicts,
+            List<Difference> differences,
+            boolean complete) {
+        public Summary {
+            differences = List.copyOf(differences);
+        }
+
+        public long objects() {
+            return added + replaced + deleted;
+        }
+
+        /** Returns the number of differences that are counted but not listed. */
+        public long omitted() {
+            return objects() - differences.size();
+        }
+    }
+
+    /**
+     * Reads the pages, and keeps only a limited number of their differences.
+     *
+     * @param maxListed the number of differences to keep; conflicts are kept first
+     * @param proceed gets the number of differences so far before each further page, and returns whether to read it
+     */
+    public Summary summarize(int maxListed, LongPredicate proceed) {
+        long added = 0;
+        long replaced = 0;
+        long deleted = 0;
+        long bytes = 0;
+        long deletedBytes = 0;
+        long conflicts = 0;
+        List<Difference> conflicting = new ArrayList<>();
+        List<Difference> others = new ArrayList<>();
+        String token = "";
+        do {
+            Differences page = pages.apply(token);
+            for (var message : page.getDifferencesList()) {
+                Difference difference = Difference.of(message);
+                switch (difference.kind()) {
+                    case ADDED -> added++;
+                    case REPLACED -> replaced++;
+                    case DELETED -> deleted++;
+                }
+                if (difference.kind() == Difference.Kind.DELETED) {
+                    deletedBytes += difference.size();
+                } else {
+                    bytes += difference.size();
+                }
+                conflicts += difference.conflict() ? 1 : 0;
+                List<Difference> listed = difference.conflict() ? conflicting : others;
+                if (listed.size() < maxListed) {
+                    listed.add(difference);
+                }
+            }
+            token = page.getNextPageToken();
+        } while (!token.isEmpty() && proceed.test(added + replaced + deleted));
+        return new Summary(
+                added,
+                replaced,
+                deleted,
+                bytes,
+                deletedBytes,
+                conflicts,
+                Stream.concat(conflicting.stream(), others.stream())
+                        .limit(maxListed)
+                        .toList(),
+                token.isEmpty());
+    }
+}

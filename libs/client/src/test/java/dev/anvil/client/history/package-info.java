@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.client.history;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,249 @@
+package dev.anvil.standalone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.gson.JsonObject;
+import dev.anvil.cli.AnvilCli;
+import dev.anvil.client.Json;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/** The commands for the history of buckets, with an S3 client that makes the mistakes and checks the results. */
+@Timeout(300)
+@ExtendWith(SharedUp.class)
+class HistoryCommandsIT {
+    private static final Pattern UNDO = Pattern.compile("to undo this: \\S+ (.*)");
+    private static final Pattern EXPORT = Pattern.compile("export (\\w+)='?([^'\\n]*)");
+
+    private final Up up;
+    private final S3Client s3;
+
+    HistoryCommandsIT(Up up) throws IOException {
+        this.up = up;
+        this.s3 = up.s3();
+    }
+
+    @AfterEach
+    void close() {
+        s3.close();
+    }
+
+    private static Up.Finished execute(List<String> arguments) {
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output);
+        int status = AnvilCli.commandLine().setOut(writer).setErr(writer).execute(arguments.toArray(String[]::new));
+        return new Up.Finished(status, output.toString());
+    }
+
+    /** @param last arguments that may contain spaces */
+    private String run(int status, String line, String... last) {
+        List<String> arguments = new ArrayList<>(List.of(line.split(" ")));
+        arguments.addAll(List.of(last));
+        arguments.addAll(List.of("--data", up.folder().root().toString()));
+        Up.Finished finished = execute(arguments);
+        assertThat(finished.status()).as("%s: %s", arguments, finished.output()).isEqualTo(status);
+        return finished.output();
+    }
+
+    private String anvil(String line, String... last) {
+        return run(0, line, last);
+    }
+
+    private String refused(String line) {
+        return run(1, line);
+    }
+
+    /** Runs the command that another one has printed, exactly as it was printed. */
+    private static void undo(String output) {
+        Matcher command = UNDO.matcher(output);
+        assertThat(command.find()).as(output).isTrue();
+        Up.Finished finished = execute(List.of(command.group(1).split(" ")));
+        assertThat(finished.status()).as(finished.output()).isZero();
+    }
+
+    private void create(String bucket, Map<String, String> objects) {
+        s3.createBucket(create -> create.bucket(bucket));
+        objects.forEach((key, content) -> put(bucket, key, content));
+    }
+
+    private void put(String bucket, String key, String content) {
+        s3.putObject(put -> put.bucket(bucket).key(key), RequestBody.fromString(content));
+    }
+
+    private void delete(String bucket, String key) {
+        s3.deleteObject(delete -> delete.bucket(bucket).key(key));
+    }
+
+    private Map<String, String> content(String bucket) {
+        return s3.listObjectsV2(list -> list.bucket(bucket)).contents().stream()
+                .collect(Collectors.toMap(
+                        S3Object::key,
+                        object -> s3.getObjectAsBytes(get -> get.bucket(bucket).key(object.key()))
+                                .asUtf8String()));
+    }
+
+    private JsonObject history(String bucket) {
+        return Json.parseObject(anvil("bucket history --json", bucket));
+    }
+
+    @Test
+    void restoreOfAPrefixCanBePreviewedAndUndone() {
+        Map<String, String> before = Map.of("in/a", "first", "in/b", "kept", "out", "first");
+        create("restored", before);
+        String time = history("restored").get("now").getAsString();
+        put("restored", "in/a", "second");
+        delete("restored", "in/b");
+        put("restored", "in/c", "new");
+        put("restored", "out", "second");
+        Map<String, String> after = content("restored");
+
+        assertThat(anvil("bucket restore restored/in/ --dry-run --to", time))
+                .containsPattern("replaced +5 B +in/a")
+                .contains("1 added and 1 replaced (9 B), 1 deleted (3 B)");
+        assertThat(content("restored")).isEqualTo(after);
+
+        String output = anvil("bucket restore restored/in/ --to", time);
+        assertThat(content("restored")).isEqualTo(Map.of("in/a", "first", "in/b", "kept", "out", "second"));
+        undo(output);
+        assertThat(content("restored")).isEqualTo(after);
+
+        assertThat(anvil("bucket restore restored --into restored-copy --dry-run --to", time))
+                .contains("3 added and 0 replaced (14 B)");
+        assertThat(anvil("bucket restore restored --into restored-copy --to", time))
+                .contains("3 objects");
+        assertThat(content("restored-copy")).isEqualTo(before);
+        assertThat(anvil("bucket history restored")).containsPattern("restore +in/ +done");
+    }
+
+    @Test
+    void restoreToAnUnknownSnapshotLeavesNoBucket() {
+        create("unrestored", Map.of("a", "1"));
+        assertThat(refused("bucket restore unrestored --to missing --into never-created"))
+                .contains("missing");
+        assertThat(anvil("bucket ls")).doesNotContain("never-created");
+    }
+
+    @Test
+    void objectsAndBucketsAreUndeletedUnlessTheyWerePurged() {
+        create("undeleted", Map.of("a", "1", "a.bak", "2", "folder/b", "3", "personal", "4"));
+        anvil("object rm --recursive undeleted");
+        anvil("object undelete undeleted/a");
+        assertThat(content("undeleted")).isEqualTo(Map.of("a", "1"));
+        undo(anvil("object undelete --recursive undeleted/folder/"));
+        assertThat(content("undeleted")).isEqualTo(Map.of("a", "1"));
+
+        assertThat(anvil("object purge undeleted/personal")).contains("1 version deleted for good");
+        assertThat(refused("object undelete undeleted/personal")).contains("no object undeleted/personal");
+
+        delete("undeleted", "a");
+        anvil("bucket rm undeleted");
+        assertThat(anvil("bucket undelete")).contains("undeleted");
+        anvil("bucket undelete undeleted");
+        assertThat(content("undeleted")).isEqualTo(Map.of("a", "1", "a.bak", "2", "folder/b", "3"));
+    }
+
+    @Test
+    void lockedSnapshotKeepsItsObjects() {
+        create("guarded", Map.of("a", "plain"));
+        assertThat(anvil("bucket snapshot create guarded clean")).contains("guarded--at-clean");
+        anvil("bucket snapshot lock guarded clean --until 1h");
+        put("guarded", "a", "encrypted");
+        assertThat(anvil("bucket history guarded --retention off")).containsPattern("retention +off");
+
+        assertThat(refused("bucket snapshot delete guarded clean"))
+                .contains("locked until")
+                .doesNotContain("policy");
+        assertThat(refused("object purge guarded/a")).contains("locked until");
+        assertThat(anvil("bucket snapshot diff guarded clean")).containsPattern("replaced +9 B +a");
+        assertThat(content("guarded--at-clean")).isEqualTo(Map.of("a", "plain"));
+        anvil("bucket restore guarded --to clean");
+        assertThat(content("guarded")).isEqualTo(Map.of("a", "plain"));
+
+        anvil("bucket snapshot create guarded unlocked");
+        anvil("bucket snapshot delete guarded unlocked");
+        assertThat(anvil("bucket snapshot list guarded")).contains("clean").doesNotContain("unlocked");
+    }
+
+    @Test
+    void settingsAreStored() {
+        create("scheduled", Map.of());
+        anvil("bucket snapshot schedule scheduled", "hourly for two days, daily for a month");
+        anvil("bucket history scheduled --retention 36h");
+        assertThat(anvil("bucket history scheduled")).contains("36 hours", "hourly for 2 days, daily for 30 days");
+        assertThat(anvil("bucket history scheduled --retention default")).contains("1 day (the default)");
+        assertThat(anvil("bucket snapshot schedule scheduled off")).contains(": off");
+    }
+
+    @Test
+    void mergeWithConflictsIsRefusedUnlessTheBranchOverwrites() {
+        create("published", Map.of("index", "old", "style", "old"));
+        anvil("bucket branch create published published-next");
+        put("published-next", "index", "new");
+        put("published-next", "news", "new");
+        put("published", "index", "hotfix");
+        assertThat(anvil("bucket diff published published-next")).contains("1 added and 1 replaced");
+
+        assertThat(refused("bucket merge published-next --dry-run")).containsPattern("CONFLICT +3 B +index");
+        assertThat(refused("bucket merge published-next")).contains("conflict: index", "--overwrite");
+        assertThat(content("published")).isEqualTo(Map.of("index", "hotfix", "style", "old"));
+
+        String output = anvil("bucket merge published-next --overwrite");
+        assertThat(content("published")).isEqualTo(Map.of("index", "new", "news", "new", "style", "old"));
+        undo(output);
+        assertThat(content("published")).isEqualTo(Map.of("index", "hotfix", "style", "old"));
+
+        assertThat(anvil("bucket branch list published")).contains("published-next");
+        anvil("bucket branch delete published-next");
+        assertThat(anvil("bucket branch list published")).startsWith("no branches");
+    }
+
+    @Test
+    void printedCredentialsReachOnlyTheBranch() {
+        create("dataset", Map.of("input", "rows"));
+        String script = anvil("bucket branch create dataset dataset-job --credentials --expires 2h --size-limit 1MiB");
+        assertThat(script.lines()).allMatch(line -> line.startsWith("# ") || line.startsWith("export "));
+        Map<String, String> variables = EXPORT.matcher(script)
+                .results()
+                .collect(Collectors.toMap(match -> match.group(1), match -> match.group(2)));
+
+        try (S3Client job = S3Client.builder()
+                .endpointOverride(URI.create(variables.getOrDefault("AWS_ENDPOINT_URL", "")))
+                .region(s3.serviceClientConfiguration().region())
+                .credentialsProvider(StaticCredentialsProvider.create(AwsSessionCredentials.create(
+                        variables.get("AWS_ACCESS_KEY_ID"),
+                        variables.get("AWS_SECRET_ACCESS_KEY"),
+                        variables.get("AWS_SESSION_TOKEN"))))
+                .httpClient(UrlConnectionHttpClient.create())
+                .forcePathStyle(true)
+                .build()) {
+            job.putObject(put -> put.bucket("dataset-job").key("output"), RequestBody.fromString("sum"));
+            assertThatThrownBy(() ->
+                            job.deleteObject(delete -> delete.bucket("dataset").key("input")))
+                    .isInstanceOfSatisfying(
+                            S3Exception.class,
+                            denied -> assertThat(denied.statusCode()).isEqualTo(403));
+        }
+        anvil("bucket merge dataset-job");
+        assertThat(content("dataset")).isEqualTo(Map.of("input", "rows", "output", "sum"));
+    }
+}
