@@ -28,14 +28,14 @@ final class IdentityClient {
         return parameters;
     }
 
-    List<IdentityInfo> list(IamIdentityType kind) {
+    List<IamIdentityInfo> list(IamIdentityType kind) {
         return iam.list("List" + kind.title() + "s", kind.title() + "s", Map.of()).stream()
-                .map(element -> IdentityInfo.of(kind, element))
+                .map(element -> IamIdentityInfo.of(kind, element))
                 .toList();
     }
 
-    IdentityInfo get(IamIdentityType kind, String name) {
-        return IdentityInfo.of(
+    IamIdentityInfo get(IamIdentityType kind, String name) {
+        return IamIdentityInfo.of(
                 kind, iam.call("Get" + kind.title(), kind.nameParameter(name)).child(kind.title()));
     }
 

@@ -75,7 +75,7 @@ final class IdentityController {
         return "access/identities";
     }
 
-    private static List<IdentityInfo> matching(List<IdentityInfo> all, String q) {
+    private static List<IamIdentityInfo> matching(List<IamIdentityInfo> all, String q) {
         String words = q.strip().toLowerCase(Locale.ROOT);
         return all.stream()
                 .filter(identity -> identity.name().toLowerCase(Locale.ROOT).contains(words))
@@ -120,7 +120,7 @@ final class IdentityController {
     String show(@PathVariable String kinds, @PathVariable String name, ConsoleSession session, Model model) {
         IamIdentityType kind = IamIdentityType.of(kinds);
         IdentityClient identities = identities(session);
-        IdentityInfo identity = identities.get(kind, name);
+        IamIdentityInfo identity = identities.get(kind, name);
         model.addAttribute("identity", identity);
         model.addAttribute("may", rights.of(session, identity.arn()));
         model.addAttribute("attached", identities.attachedPolicies(kind, name));
@@ -140,7 +140,7 @@ final class IdentityController {
                     EmptyIfAccessDenied.get(() -> identities.list(user ? IamIdentityType.GROUP : IamIdentityType.USER))
                             .orElse(List.of())
                             .stream()
-                            .map(IdentityInfo::name)
+                            .map(IamIdentityInfo::name)
                             .limit(MAX_SHOWN)
                             .toList());
         }

@@ -91,7 +91,7 @@ final class IdentityPolicyController {
 
     @GetMapping("/access/roles/{name}/trust")
     String editTrust(@PathVariable String name, ConsoleSession session, Model model) {
-        IdentityInfo role = identities(session).get(IamIdentityType.ROLE, name);
+        IamIdentityInfo role = identities(session).get(IamIdentityType.ROLE, name);
         Set<String> may = rights.of(session, role.arn());
         String back = "/access/roles/" + name;
         model.addAttribute("may", may);

@@ -57,11 +57,11 @@ public final class IamActionExecutor {
      * @param userId the id in IAM of the calling user, or empty if the caller is not a user
      * @param caller the caller for the audit log, with the person who started its session
      */
-    public IamResult execute(
+    public IamActionResponse execute(
             TenantId account, String name, Map<String, String> parameters, String userId, String caller) {
         IamActionHandler action = actions.get(name);
         if (action == null) {
-            return IamResult.of(IamErrorCode.INVALID_ACTION, "Could not find operation " + name);
+            return IamActionResponse.of(IamErrorCode.INVALID_ACTION, "Could not find operation " + name);
         }
         try {
             return transactions.execute(_ -> {
@@ -77,16 +77,16 @@ public final class IamActionExecutor {
                     call.requireAllRead();
                     audit.addEntryAs(caller, "iam:" + name, tenant.name().value(), detail(call.audited()));
                 }
-                return IamResult.of(xml.toString());
+                return IamActionResponse.of(xml.toString());
             });
         } catch (IamFailure failure) {
-            return IamResult.of(failure.code(), failure.reason());
+            return IamActionResponse.of(failure.code(), failure.reason());
         } catch (DuplicateKeyException _) {
             // An app was created at the same time, or has the name of the root user.
-            return IamResult.of(IamErrorCode.ENTITY_ALREADY_EXISTS, "The name is already in use.");
+            return IamActionResponse.of(IamErrorCode.ENTITY_ALREADY_EXISTS, "The name is already in use.");
         } catch (ServiceFailure failure) {
             if (failure.is(RefusalReason.LAST_ADMIN)) {
-                return IamResult.of(IamErrorCode.DELETE_CONFLICT, failure.reason());
+                return IamActionResponse.of(IamErrorCode.DELETE_CONFLICT, failure.reason());
             }
             throw failure;
         }

@@ -6,7 +6,7 @@ import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.app.Apps;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.iam.IamActionExecutor;
-import dev.anvil.metadata.iam.IamResult;
+import dev.anvil.metadata.iam.IamActionResponse;
 import dev.anvil.metadata.iam.OidcProviderRows;
 import dev.anvil.metadata.identity.AuthorizationDetails;
 import dev.anvil.metadata.identity.AuthorizationLookup;
@@ -62,7 +62,7 @@ final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatal
 
     @Override
     public void callIam(IamRequest request, StreamObserver<IamResponse> observer) {
-        IamResult result = actions.execute(
+        IamActionResponse result = actions.execute(
                 read(request.getTenantId(), TenantId::parse),
                 request.getAction(),
                 request.getParametersMap(),

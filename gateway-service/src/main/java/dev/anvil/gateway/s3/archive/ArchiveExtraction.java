@@ -28,7 +28,7 @@ import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
-import dev.anvil.gateway.s3.header.UploadHeaderValidator;
+import dev.anvil.gateway.s3.header.UploadHeaders;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.model.AppId;
 import dev.anvil.model.BucketId;
@@ -120,7 +120,7 @@ public final class ArchiveExtraction {
         S3RequestContext context = request.context();
         Bucket bucket = request.bucket();
         requireSupported(request);
-        Set<Checksum.Algorithm> checksums = UploadHeaderValidator.checksums(context.body());
+        Set<Checksum.Algorithm> checksums = UploadHeaders.checksums(context.body());
         BucketId staging = stagingBuckets.create();
         BodyDigests digests;
         try {
@@ -173,7 +173,7 @@ public final class ArchiveExtraction {
         ObjectMetadataHeaders.of(context.headers());
         keys.forNewObject(context.headers(), request.bucket());
         acls.ofNewObject(context, request.bucket());
-        UploadHeaderValidator.checksums(context.body());
+        UploadHeaders.checksums(context.body());
         UnreadHeaderCheck.require(context.headers());
     }
 

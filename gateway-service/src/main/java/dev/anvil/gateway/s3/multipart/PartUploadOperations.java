@@ -22,7 +22,7 @@ import dev.anvil.gateway.s3.UnreadHeaderCheck;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.CopySourceRangeParser;
-import dev.anvil.gateway.s3.header.UploadHeaderValidator;
+import dev.anvil.gateway.s3.header.UploadHeaders;
 import dev.anvil.gateway.s3.object.CopySourceLookup;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.Checksum.Algorithm;
@@ -72,7 +72,7 @@ final class PartUploadOperations implements S3OperationProvider {
     private S3Response upload(S3Request.OfObject request) throws IOException {
         S3RequestContext context = request.context();
         int number = UploadParameters.partNumber(context);
-        UploadHeaderValidator.requireLength(context.headers(), context.body());
+        UploadHeaders.requireLength(context.headers(), context.body());
         Upload upload = find(request);
         Set<Algorithm> checksums = checksums(upload, context);
         Optional<NewObjectDataKey> dataKey = keys.forPart(context.headers(), upload);
@@ -125,11 +125,11 @@ final class PartUploadOperations implements S3OperationProvider {
         CopySourceLookup.Source source = sources.find(request, CopySourceRangeParser.selection(context.headers()));
         ByteRange range =
                 CopySourceRangeParser.of(context.headers(), source.version().size());
-        if (range.length() > UploadHeaderValidator.MAX_BYTES) {
+        if (range.length() > UploadHeaders.MAX_BYTES) {
             throw new S3ErrorException(
                     S3ErrorCode.INVALID_REQUEST,
                     "The specified copy source is larger than the maximum allowable size for a copy source: "
-                            + UploadHeaderValidator.MAX_BYTES);
+                            + UploadHeaders.MAX_BYTES);
         }
         Optional<DataKey> sourceKey = keys.toCopy(context.headers(), source.version());
         Optional<NewObjectDataKey> targetKey = keys.forPart(context.headers(), upload);

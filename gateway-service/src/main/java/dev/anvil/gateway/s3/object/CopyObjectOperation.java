@@ -20,7 +20,7 @@ import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.CopySource;
 import dev.anvil.gateway.s3.header.OriginalVersionParser;
-import dev.anvil.gateway.s3.header.UploadHeaderValidator;
+import dev.anvil.gateway.s3.header.UploadHeaders;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
 import dev.anvil.model.ETag;
@@ -140,11 +140,11 @@ final class CopyObjectOperation implements S3OperationProvider {
     }
 
     private static void requireSize(CopySourceLookup.Source source) {
-        if (source.version().size() > UploadHeaderValidator.MAX_BYTES) {
+        if (source.version().size() > UploadHeaders.MAX_BYTES) {
             throw new S3ErrorException(
                     S3ErrorCode.INVALID_REQUEST,
                     "The specified copy source is larger than the maximum allowable size for a copy source: "
-                            + UploadHeaderValidator.MAX_BYTES);
+                            + UploadHeaders.MAX_BYTES);
         }
     }
 

@@ -26,7 +26,7 @@ import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ExpirationHeader;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
-import dev.anvil.gateway.s3.header.UploadHeaderValidator;
+import dev.anvil.gateway.s3.header.UploadHeaders;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
 import dev.anvil.model.Checksum.Algorithm;
@@ -78,7 +78,7 @@ final class PutObjectOperation implements S3OperationProvider {
 
     private S3Response put(S3Request.OfObject request) throws IOException {
         S3RequestContext context = request.context();
-        UploadHeaderValidator.requireLength(context.headers(), context.body());
+        UploadHeaders.requireLength(context.headers(), context.body());
         if (ArchiveExtraction.isRequested(context.headers())) {
             return archives.extract(request);
         }
@@ -90,7 +90,7 @@ final class PutObjectOperation implements S3OperationProvider {
                         .with(encryption.orElse(null)))
                 .withAcl(acls.ofNewObject(context, request.bucket())));
         Preconditions conditions = WritePreconditionsParser.ofPut(context.headers());
-        Set<Algorithm> checksums = UploadHeaderValidator.checksums(context.body());
+        Set<Algorithm> checksums = UploadHeaders.checksums(context.body());
         UnreadHeaderCheck.require(context.headers());
         OriginalVersion original = origin.requireNew(attributes);
         earlyPreconditions.require(request.bucket(), request.key(), conditions);

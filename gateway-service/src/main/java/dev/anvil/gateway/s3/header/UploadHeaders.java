@@ -9,11 +9,11 @@ import dev.anvil.s3.http.RequestHeaders;
 import java.util.Set;
 
 /** Checks the headers of requests whose bodies become objects or parts. */
-public final class UploadHeaderValidator {
+public final class UploadHeaders {
     /** S3's limit for an object that is uploaded at once, and for a part. */
     public static final long MAX_BYTES = ContentWriter.MAX_BYTES;
 
-    private UploadHeaderValidator() {}
+    private UploadHeaders() {}
 
     /** A body without a declared length is measured while it is written. */
     public static void requireLength(RequestHeaders headers, RequestBody body) {

@@ -9,7 +9,7 @@ import java.time.Instant;
  * @param boundary the ARN of the permissions boundary, or empty
  * @param trustPolicy who may assume the role; empty for users and groups
  */
-public record IdentityInfo(
+public record IamIdentityInfo(
         IamIdentityType kind,
         String name,
         String arn,
@@ -17,8 +17,8 @@ public record IdentityInfo(
         String description,
         String boundary,
         String trustPolicy) {
-    static IdentityInfo of(IamIdentityType kind, XmlResponseElement element) {
-        return new IdentityInfo(
+    static IamIdentityInfo of(IamIdentityType kind, XmlResponseElement element) {
+        return new IamIdentityInfo(
                 kind,
                 element.text(kind.title() + "Name"),
                 element.text("Arn"),
