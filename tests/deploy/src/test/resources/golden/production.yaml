@@ -2372,6 +2372,13 @@ spec:
             summary: "The replication to another site is {{ $value | humanizeDuration }} behind"
             description: "If this site was lost now, the other one would not have the latest versions."
             runbook: docs/operations/monitoring.md#anvilreplicationdelayed
+        - alert: AnvilMassDeletion
+          expr: max by (tenant, bucket, undo_at) (anvil_bucket_mass_deletion_objects) > 0
+          labels: { severity: warning }
+          annotations:
+            summary: "{{ $value }} objects of the bucket {{ $labels.bucket }} were deleted or overwritten in a short time"
+            description: "To undo this: anvil bucket restore {{ $labels.bucket }} --to {{ $labels.undo_at }}"
+            runbook: docs/operations/monitoring.md#anvilmassdeletion
         - alert: AnvilOutboxStuck
           expr: max(anvil_outbox_entries) > 10000
           for: 10m
