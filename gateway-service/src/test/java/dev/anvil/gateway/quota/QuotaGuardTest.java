@@ -86,6 +86,21 @@ class QuotaGuardTest {
     }
 
     @Test
+    void batchCountsItsObjectsAlsoAfterTheNextQuery() {
+        source.usage = new Usage(1, 40);
+        for (Quota quota : new Quota[] {bytes(100), objects(4)}) {
+            QuotaGuard.Batch batch = guard.startBatch(bucket(Quota.NONE, quota));
+            batch.admit(20);
+            now.addAndGet(Duration.ofSeconds(2).toNanos());
+            batch.admit(20);
+            batch.admit(20);
+            now.addAndGet(Duration.ofSeconds(2).toNanos());
+
+            assertThatThrownBy(() -> batch.admit(1)).hasMessageContaining("would exceed its quota");
+        }
+    }
+
+    @Test
     void noticesFreedSpaceAfterASecond() {
         Bucket bucket = bucket(objects(1), Quota.NONE);
         source.usage = new Usage(1, 10);

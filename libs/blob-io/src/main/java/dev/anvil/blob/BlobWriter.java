@@ -57,9 +57,18 @@ public final class BlobWriter {
             throw new IllegalArgumentException("duplicate drive for blob " + blob + ": " + drives);
         }
         int stripeBytes = scheme.data() * context.settings().unitBytes();
-        byte[] data = context.buffers().acquire(stripeBytes);
+        // A small body does not get the memory for a stripe.
+        int firstBytes = Math.min(context.settings().smallBytes() + 1, stripeBytes);
+        byte[] data = context.buffers().acquire(firstBytes);
         try {
-            int count = fill(body, data, stripeBytes);
+            int count = fill(body, data, 0, firstBytes);
+            if (count == firstBytes && count < stripeBytes) {
+                byte[] first = data;
+                data = context.buffers().acquire(stripeBytes);
+                System.arraycopy(first, 0, data, 0, count);
+                context.buffers().release(first);
+                count = fill(body, data, count, stripeBytes);
+            }
             // If so, the array contains the whole body, and the write can be repeated.
             boolean singleStripe = count < stripeBytes;
             int length = count;
@@ -69,7 +78,7 @@ public final class BlobWriter {
                 // A short stripe is the last one and is sealed in the same message.
                 write.writeStripe(data, count, count < stripeBytes);
                 while (count == stripeBytes) {
-                    count = fill(body, data, stripeBytes);
+                    count = fill(body, data, 0, stripeBytes);
                     write.writeStripe(data, count, count < stripeBytes);
                 }
                 return write.finish();
@@ -121,8 +130,8 @@ public final class BlobWriter {
         }
     }
 
-    private static int fill(InputStream body, byte[] array, int length) throws IOException {
-        int count = 0;
+    private static int fill(InputStream body, byte[] array, int filled, int length) throws IOException {
+        int count = filled;
         while (count < length) {
             int read = body.read(array, count, length - count);
             if (read < 0) {

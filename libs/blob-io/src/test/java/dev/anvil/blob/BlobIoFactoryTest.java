@@ -74,6 +74,14 @@ final class BlobIoFactoryTest extends OnFakeDrives {
         assertThat(drives.openShards()).isZero();
     }
 
+    /** One request can write several small blobs at once, within the memory of one large upload. */
+    @Test
+    void smallBlobNeedsNoBufferForAStripe() throws IOException {
+        write(FOUR_TWO, drives.add(6), bytes(SMALL));
+
+        assertThat(buffers.keptBytes()).isLessThanOrEqualTo(UNIT);
+    }
+
     @Test
     void writeWithASmallerSchemeUsesNewShardIds() throws IOException {
         List<DriveId> full = drives.add(60);

@@ -42,8 +42,9 @@ abstract class OnFakeDrives {
             2);
 
     final FakeDrives drives = new FakeDrives();
+    final BufferPool buffers = new BufferPool(1 << 20);
     final BlobIoFactory io = new BlobIoFactory(
-            drives, ErasureCoderFactory.choose(CodingKernelType.WORDS), SETTINGS, new BufferPool(1 << 20), CLOCK);
+            drives, ErasureCoderFactory.choose(CodingKernelType.WORDS), SETTINGS, buffers, CLOCK);
     final List<ShardDamage> damages = new ArrayList<>();
     Random random = new Random(0);
 

@@ -76,10 +76,13 @@ public final class ArchiveExtraction {
     private static final Pattern HEADER_OF_FILE =
             Pattern.compile("cache-control|expires|content-(type|encoding|language|disposition)|x-amz-meta-[\\w.-]+");
 
-    /** Small files are stored concurrently, so that they share commits. They need less memory than a large upload. */
-    private static final int MAX_SMALL_BYTES = 64 << 10;
+    /**
+     * Small files are stored concurrently, so that they share commits. Also when encrypted, they are small blobs, which
+     * have no buffers for stripes. So together they need less memory than a large upload.
+     */
+    private static final int MAX_SMALL_BYTES = 60 << 10;
 
-    private static final int MAX_CONCURRENT = 12;
+    private static final int MAX_CONCURRENT = 8;
 
     private static final Set<Checksum.Algorithm> CHECKSUMS = Set.of(Checksum.Algorithm.CRC64NVME);
 
@@ -191,6 +194,7 @@ public final class ArchiveExtraction {
         String prefix = folder.isEmpty() || folder.endsWith("/") ? folder : folder + "/";
         SequencedMap<ObjectKey, Future<?>> running = new LinkedHashMap<>();
         TimeSlice slice = new TimeSlice();
+        QuotaGuard.Batch quota = quotas.startBatch(request.bucket());
         try (ArchiveReader archive = new ArchiveReader(body);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Optional<ArchiveReader.File> next = archive.next(); next.isPresent(); next = archive.next()) {
@@ -198,7 +202,7 @@ public final class ArchiveExtraction {
                 ArchiveReader.File file = next.get();
                 ObjectKey key = keyOf(request.bucket(), prefix + file.name());
                 access.authorize(new S3Request.OfObject(context, request.bucket(), key));
-                quotas.admit(request.bucket(), 1, file.size());
+                quota.admit(file.size());
                 // The last of several files with the same name must be stored last.
                 boolean alone = file.size() > MAX_SMALL_BYTES || running.containsKey(key);
                 awaitAllBut(alone ? 0 : MAX_CONCURRENT - 1, running);

@@ -60,7 +60,7 @@ final class ArchiveReader implements AutoCloseable {
         int second = in.read();
         in.reset();
         if ((first | (second << 8)) == GZIPInputStream.GZIP_MAGIC) {
-            return new GZIPInputStream(in, BUFFER_BYTES);
+            return new Gzip(in);
         }
         return first == S2InputStream.IDENTIFIER ? new S2InputStream(in) : in;
     }
@@ -152,6 +152,30 @@ final class ArchiveReader implements AutoCloseable {
     @Override
     public void close() throws IOException {
         expanded.in.close();
+    }
+
+    /** The JDK calls {@code read} recursively for each member that has no content, until the stack overflows. */
+    private static final class Gzip extends GZIPInputStream {
+        private static final int MAX_DEPTH = 16;
+
+        private int depth;
+
+        Gzip(InputStream in) throws IOException {
+            super(in, BUFFER_BYTES);
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            if (depth == MAX_DEPTH) {
+                throw new IOException("it has many empty members of gzip in a row");
+            }
+            depth++;
+            try {
+                return super.read(bytes, offset, length);
+            } finally {
+                depth--;
+            }
+        }
     }
 
     /** The library keeps the records of all global headers, and applies them to each entry. Git writes one. */

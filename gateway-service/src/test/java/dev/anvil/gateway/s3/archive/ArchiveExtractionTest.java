@@ -96,6 +96,8 @@ class ArchiveExtractionTest {
     void wrongDigestOfTheBodyPublishesNothing() throws IOException {
         assertRefused(upload(tar("a", "1"), "content-md5", "1B2M2Y8AsgTpgAmY7PhCfg=="), "BadDigest");
         assertRefused(upload(gzip(tar("a", "1")), "x-amz-checksum-crc32", "AAAAAA=="), "BadDigest");
+        byte[] withUnreadEnd = Arrays.copyOf(gzip(tar("a", "1")), 1 << 20);
+        assertRefused(upload(withUnreadEnd, "x-amz-checksum-crc32", "AAAAAA=="), "BadDigest");
     }
 
     @Test
@@ -158,6 +160,17 @@ class ArchiveExtractionTest {
         TarArchiveEntry global = new TarArchiveEntry("global", TarConstants.LF_PAX_GLOBAL_EXTENDED_HEADER);
         global.addPaxHeader("comment", "a");
         assertThat(upload(entries(2, global)).text()).contains("more than one global header");
+    }
+
+    @Test
+    void manyEmptyMembersOfGzipAreRefused() throws IOException {
+        ByteArrayOutputStream members = new ByteArrayOutputStream();
+        byte[] empty = gzip(new byte[0]);
+        for (int i = 0; i < 100_000; i++) {
+            members.write(empty);
+        }
+
+        assertRefused(upload(members.toByteArray()), "InvalidRequest");
     }
 
     private void assertRefused(Reply reply, String code) {
