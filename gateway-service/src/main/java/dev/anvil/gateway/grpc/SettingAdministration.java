@@ -13,10 +13,16 @@ import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import dev.anvil.model.AdminRole;
 
 /** Validates settings before they are stored, and hides their secrets from administrators. */
 final class SettingAdministration {
     private static final String HIDDEN = "(hidden)";
+    private static final String URL = "url";
+
+    /** The scheme and the host. The user, the path and the query of a webhook often contain its secret. */
+    private static final Pattern ORIGIN = Pattern.compile("^(\\w+://)(?:[^/?#]*@)?([^/?#]*).*");
 
     private final List<SettingType<?>> types;
     private final StoredSettings settings;
@@ -43,7 +49,7 @@ final class SettingAdministration {
                         .addAllSecretFields(type.secrets())
                         .build());
         settings.invalidate();
-        return withoutSecrets(result);
+        return withoutSecrets(result, AdminRole.SUPER_ADMIN);
     }
 
     DeleteSettingResponse delete(DeleteSettingRequest request, AdminBackendClients backends) {
@@ -52,16 +58,16 @@ final class SettingAdministration {
         return response;
     }
 
-    ListSettingsResponse list(ListSettingsRequest request, AdminBackendClients backends) {
+    ListSettingsResponse list(ListSettingsRequest request, AdminBackendClients backends, AdminRole role) {
         return ListSettingsResponse.newBuilder()
                 .addAllSettings(backends.settings().listSettings(request).getSettingsList().stream()
-                        .map(this::withoutSecrets)
+                        .map(setting -> withoutSecrets(setting, role))
                         .toList())
                 .build();
     }
 
     /** Also hides the fields that only a later release knows. */
-    private Setting withoutSecrets(Setting setting) {
+    Setting withoutSecrets(Setting setting, AdminRole role) {
         Optional<SettingType<?>> type = typeOf(setting);
         Setting.Builder shown = setting.toBuilder();
         for (String field : setting.getFieldsMap().keySet()) {
@@ -69,6 +75,9 @@ final class SettingAdministration {
                             known.fields().contains(field) && !known.secrets().contains(field))
                     .isEmpty()) {
                 shown.putFields(field, HIDDEN);
+            } else if (field.equals(URL) && role != AdminRole.SUPER_ADMIN) {
+                shown.putFields(
+                        field, ORIGIN.matcher(setting.getFieldsOrThrow(field)).replaceFirst("$1$2"));
             }
         }
         return shown.build();
