@@ -142,7 +142,9 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         methods.change(AdminServiceGrpc.getDeleteIdentityProviderMethod(), r -> identityProviders.delete(r, backends));
         methods.change(AdminServiceGrpc.getImportIdentityMethod(), this::importIdentity);
 
-        methods.view(AdminServiceGrpc.getListSettingsMethod(), r -> settings.list(r, backends, ApiCaller.current().adminRole()));
+        methods.view(
+                AdminServiceGrpc.getListSettingsMethod(),
+                r -> settings.list(r, backends, ApiCaller.current().adminRole()));
         methods.change(AdminServiceGrpc.getPutSettingMethod(), r -> settings.put(r, backends));
         methods.change(AdminServiceGrpc.getDeleteSettingMethod(), r -> settings.delete(r, backends));
 

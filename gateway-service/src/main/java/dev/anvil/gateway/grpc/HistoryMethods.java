@@ -12,6 +12,7 @@ import static dev.anvil.gateway.auth.AppPolicyAction.BUCKET_WRITE;
 import static dev.anvil.gateway.auth.AppPolicyAction.OBJECT_DELETE;
 import static dev.anvil.gateway.auth.AppPolicyAction.OBJECT_LIST;
 import static dev.anvil.gateway.auth.AppPolicyAction.OBJECT_RESTORE;
+import static dev.anvil.gateway.auth.AppPolicyAction.OBJECT_WRITE;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import com.google.protobuf.Message;
@@ -96,6 +97,7 @@ final class HistoryMethods {
 
     private static final RequiredPermission DISABLE_ACLS =
             RequiredPermission.of(BUCKET_WRITE, "s3:PutBucketOwnershipControls");
+    private static final RequiredPermission SET_ACL = RequiredPermission.of(OBJECT_WRITE, "s3:PutObjectAcl");
 
     /** A method, and the function that authorizes and forwards its calls. */
     record Method<Q extends Message, A extends Message>(
@@ -205,6 +207,7 @@ final class HistoryMethods {
         } else {
             require(caller, selection.toBringBack(source, target));
             if (inPlace) {
+                requireFormerAcls(caller, target, selection);
                 require(caller, HistoryAccess.of(OBJECT_DELETE, selection.in(target)));
             } else {
                 requireObjectsOfOtherTenants(caller, source);
@@ -221,9 +224,12 @@ final class HistoryMethods {
     private ChangeResponse undelete(ApiCaller caller, UndeleteRequest request) {
         Bucket bucket = buckets.findOwn(caller, request.getBucket());
         Selection selection = new Selection(request.getPrefix(), request.getSingleKey());
-        require(
-                caller,
-                request.getOptions().getDryRun() ? selection.toCompare(bucket) : selection.toBringBack(bucket, bucket));
+        if (request.getOptions().getDryRun()) {
+            require(caller, selection.toCompare(bucket));
+        } else {
+            require(caller, selection.toBringBack(bucket, bucket));
+            requireFormerAcls(caller, bucket, selection);
+        }
         return forward(
                 caller,
                 stub -> stub.undelete(request.toBuilder()
@@ -443,6 +449,13 @@ final class HistoryMethods {
         Bucket bucket = buckets.findOwn(caller, name);
         require(caller, HistoryAccess.toDescribe(bucket));
         return bucket;
+    }
+
+    /** Objects return to their bucket with the access control lists of then, which may make them public again. */
+    private void requireFormerAcls(ApiCaller caller, Bucket bucket, Selection selection) {
+        if (!authorizer.accessControlOf(bucket).ignoresAcls()) {
+            require(caller, HistoryAccess.of(SET_ACL, selection.in(bucket)));
+        }
     }
 
     /** The owner of a bucket can read the objects of other tenants only after it has disabled access control lists. */

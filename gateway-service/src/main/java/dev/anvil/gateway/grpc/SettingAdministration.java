@@ -9,12 +9,12 @@ import dev.anvil.metadata.v1.ListSettingsRequest;
 import dev.anvil.metadata.v1.ListSettingsResponse;
 import dev.anvil.metadata.v1.PutSettingRequest;
 import dev.anvil.metadata.v1.Setting;
+import dev.anvil.model.AdminRole;
 import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import dev.anvil.model.AdminRole;
 
 /** Validates settings before they are stored, and hides their secrets from administrators. */
 final class SettingAdministration {

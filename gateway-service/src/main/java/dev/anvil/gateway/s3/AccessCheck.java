@@ -87,10 +87,15 @@ public final class AccessCheck {
         });
     }
 
-    /** Requires what a read of the past needs in addition to the same read of the present. */
+    /**
+     * Requires what a read of the past needs in addition to the same read of the present. The object may have got other
+     * tags since, so the permission to read it must not depend on them.
+     */
     public void authorizePast(S3RequestContext context, Bucket present, ObjectKey key) {
         if (context.operation() != S3Operation.PREFLIGHT_OBJECT) {
-            require(context, HistoryAccess.toReadPast(present, new Resource.OfObject(present, key)));
+            Resource object = new Resource.OfObject(present, key);
+            require(context, HistoryAccess.toReadPast(present, object));
+            require(context, HistoryAccess.of(AppPolicyAction.OBJECT_READ, object));
         }
     }
 

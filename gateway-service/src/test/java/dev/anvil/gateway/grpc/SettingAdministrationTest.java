@@ -3,10 +3,10 @@ package dev.anvil.gateway.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.benmanes.caffeine.cache.Ticker;
-import dev.anvil.metadata.v1.Setting;
 import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.metadata.v1.Setting;
 import dev.anvil.model.AdminRole;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class SettingAdministrationTest {
     private final SettingAdministration administration = new SettingAdministration(
-            List.of(new SettingType<>("webhook", true, "", List.of("url", "token"), Set.of("token"), StoredSetting::id)),
+            List.of(new SettingType<>(
+                    "webhook", true, "", List.of("url", "token"), Set.of("token"), StoredSetting::id)),
             new StoredSettings(List::of, Ticker.systemTicker()));
 
     @Test
@@ -26,7 +27,9 @@ class SettingAdministrationTest {
                 .putAllFields(Map.of("url", url, "token", "secret"))
                 .build();
 
-        assertThat(administration.withoutSecrets(setting, AdminRole.READ_ONLY_VIEWER).getFieldsMap())
+        assertThat(administration
+                        .withoutSecrets(setting, AdminRole.READ_ONLY_VIEWER)
+                        .getFieldsMap())
                 .isEqualTo(Map.of("url", "https://example.com:8443", "token", "(hidden)"));
         assertThat(administration.withoutSecrets(setting, AdminRole.SUPER_ADMIN).getFieldsMap())
                 .isEqualTo(Map.of("url", url, "token", "(hidden)"));

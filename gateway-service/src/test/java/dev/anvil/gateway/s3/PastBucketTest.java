@@ -85,6 +85,20 @@ class PastBucketTest {
         assertThat(gateway.send("GET", "/photos--at-daily/cat").text()).contains("s3:GetObjectVersion");
     }
 
+    /** The past has the tags of then, so an object that was marked later could be read there. */
+    @Test
+    void denialThatDependsOnTagsAppliesToTheWholePast() {
+        gateway.send("PUT", "/photos?policy", """
+                {"Statement":{"Effect":"Deny","Principal":"*","Action":"s3:GetObject","Resource":"*",
+                "Condition":{"StringEquals":{"s3:ExistingObjectTag/secret":"yes"}}}}""");
+
+        assertThat(gateway.send("GET", "/photos/cat").text()).isEqualTo("meow");
+        assertThat(gateway.send("GET", "/photos--at-daily/cat").code()).isEqualTo("AccessDenied");
+        assertThat(gateway.send("PUT", "/photos/copy", "x-amz-copy-source", "photos--at-daily/cat")
+                        .code())
+                .isEqualTo("AccessDenied");
+    }
+
     @Test
     void invalidOrAmbiguousPointsAreRefused() {
         assertThat(gateway.send("GET", "/photos--at-2026").code()).isEqualTo("InvalidArgument");

@@ -43,8 +43,8 @@ abstract class OnFakeDrives {
 
     final FakeDrives drives = new FakeDrives();
     final BufferPool buffers = new BufferPool(1 << 20);
-    final BlobIoFactory io = new BlobIoFactory(
-            drives, ErasureCoderFactory.choose(CodingKernelType.WORDS), SETTINGS, buffers, CLOCK);
+    final BlobIoFactory io =
+            new BlobIoFactory(drives, ErasureCoderFactory.choose(CodingKernelType.WORDS), SETTINGS, buffers, CLOCK);
     final List<ShardDamage> damages = new ArrayList<>();
     Random random = new Random(0);
 
