@@ -10,6 +10,7 @@ import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -36,6 +37,11 @@ public final class HealthyTargetDriveSelector implements TargetDriveSelector {
                 }
             }
         }
-        return new PlacementView(drives).drivesForAdditionalShard(blob, others);
+        // A worker on an unreachable node can write there, but other nodes could not read the shard.
+        return new PlacementView(drives)
+                .drivesForAdditionalShard(blob, others).stream()
+                        .sorted(Comparator.comparing(drive ->
+                                view.nodeOf(drive).filter(NodeView::unreachable).isPresent()))
+                        .toList();
     }
 }

@@ -27,9 +27,6 @@ final class HistorySpaceGuard implements BackgroundTask.Work {
     private static final Logger LOG = LoggerFactory.getLogger(HistorySpaceGuard.class);
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
-    /** Must be sufficient for the writes that arrive until the space of deleted history is free. */
-    private static final double MIN_FREE_SHARE = 0.15;
-
     /** The drives of a blob with 4+2. */
     private static final int DRIVES_PER_BLOB = 6;
 
@@ -103,12 +100,8 @@ final class HistorySpaceGuard implements BackgroundTask.Work {
         List<Double> missing = view.nodes(NodeRole.STORAGE).stream()
                 .filter(node ->
                         node.state() != NodeState.DRAINING && !node.state().isWorseThan(NodeState.DOWN))
-                .flatMap(node -> node.drives().stream())
-                .filter(DriveView::readable)
-                .map(drive ->
-                        MIN_FREE_SHARE * (drive.usedBytes() + drive.space().usableBytes())
-                                - drive.space().usableBytes()
-                                - drive.space().deadBytes())
+                .flatMap(node ->
+                        node.drives().stream().filter(DriveView::readable).map(drive -> missingBytes(node, drive)))
                 .sorted()
                 .toList();
         if (missing.isEmpty()) {
@@ -117,5 +110,11 @@ final class HistorySpaceGuard implements BackgroundTask.Work {
         int needed = Math.min(missing.size() / 2 + 1, DRIVES_PER_BLOB);
         return Math.max(
                 missing.stream().mapToDouble(Double::doubleValue).sum(), missing.get(needed - 1) * missing.size());
+    }
+
+    /** A node that is away frees nothing, so the same bytes would be missing again after every deletion. */
+    private static double missingBytes(NodeView node, DriveView drive) {
+        long missing = -drive.freeBytesAbove(DriveView.SCARCE_SHARE);
+        return (double) (node.state() == NodeState.UP ? missing : Math.min(0, missing));
     }
 }

@@ -12,6 +12,8 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.placement.Relocation;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -70,6 +72,9 @@ public final class BlobMover {
     }
 
     private MoveResult move(BlobStatus.Live blob, Relocation relocation, Duration keep, DamageListener damage) {
+        if (!areInService(relocation)) {
+            return new MoveResult.Refused("a target drive is not in service, or other nodes cannot reach it");
+        }
         BlobLayout replacements;
         try {
             replacements = relocation.scheme().equals(blob.layout().scheme())
@@ -85,16 +90,28 @@ public final class BlobMover {
             return new MoveResult.Failed(String.valueOf(e.getMessage()));
         }
         // A large blob takes minutes, in which a target may have failed or been removed.
-        if (!relocation.targets().values().stream().allMatch(isInService)) {
+        if (!areInService(relocation)) {
             rewriter.discard(replacements);
             return new MoveResult.Refused("a target drive is no longer in service");
         }
-        // If this throws, the catalogue may refer to the new shards, so they stay (rule SILENT).
-        if (catalogue.replace(replacements, blob.placementVersion(), keep)) {
-            return new MoveResult.Moved();
+        try {
+            if (catalogue.replace(replacements, blob.placementVersion(), keep)) {
+                return new MoveResult.Moved();
+            }
+        } catch (ServiceFailure e) {
+            if (e.kind() != ServiceFailure.Kind.INVALID && !e.is(RefusalReason.SHARD_TOO_OLD)) {
+                // The catalogue may refer to the new shards, so they stay (rule SILENT).
+                throw e;
+            }
+            rewriter.discard(replacements);
+            return new MoveResult.Failed(e.message());
         }
         rewriter.discard(replacements);
         return new MoveResult.Changed();
+    }
+
+    private boolean areInService(Relocation relocation) {
+        return relocation.targets().values().stream().allMatch(isInService);
     }
 
     private BlobLayout copy(BlobLayout blob, Relocation relocation, DamageListener damage) {

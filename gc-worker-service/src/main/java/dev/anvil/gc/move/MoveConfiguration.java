@@ -3,6 +3,8 @@ package dev.anvil.gc.move;
 import dev.anvil.blob.BlobIoFactory;
 import dev.anvil.gc.audit.ShardPlacementClient;
 import dev.anvil.gc.blob.BlobCatalogue;
+import dev.anvil.model.DriveId;
+import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.membership.NodeState;
 import java.util.List;
@@ -25,11 +27,13 @@ class MoveConfiguration {
                 blobs.repairer(),
                 blobs.rewriter(),
                 damage -> placements.noteDamage(damage.blob(), List.of(damage.slot()), "move"),
-                drive -> membership
-                        .current()
-                        .nodeOf(drive)
-                        .filter(node -> node.state() == NodeState.UP)
-                        .isPresent(),
+                drive -> isInService(membership.current(), drive),
                 settings.keep());
+    }
+
+    static boolean isInService(ClusterView view, DriveId id) {
+        return view.nodeOf(id).filter(node -> node.state() == NodeState.UP && !node.unreachable()).stream()
+                .flatMap(node -> node.drives().stream())
+                .anyMatch(drive -> drive.id().equals(id) && drive.readable());
     }
 }

@@ -22,6 +22,8 @@ import dev.anvil.model.ShardPlacement;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -95,7 +97,20 @@ final class GrpcBlobCatalogue implements BlobCatalogue {
                 .setPlacementVersion(placementVersion)
                 .setKeepMillis(keep.toMillis())
                 .build();
-        return CatalogueCallExecutor.callOnce(() -> stub.replaceShards(request).getReplaced());
+        return CatalogueCallExecutor.callOnce(() -> {
+            try {
+                return stub.replaceShards(request).getReplaced();
+            } catch (StatusRuntimeException e) {
+                // An earlier release can swap a single shard, as drains need it. A wider scheme has at least two.
+                if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED
+                        || replacements.shards().size() != 1) {
+                    throw e;
+                }
+                Map.Entry<Integer, ShardPlacement> shard =
+                        replacements.shards().entrySet().iterator().next();
+                return swap(replacements.blob(), shard.getKey(), placementVersion, shard.getValue());
+            }
+        });
     }
 
     @Override

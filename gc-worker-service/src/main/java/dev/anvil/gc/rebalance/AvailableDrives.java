@@ -1,5 +1,6 @@
 package dev.anvil.gc.rebalance;
 
+import dev.anvil.model.DriveId;
 import dev.anvil.placement.RebalanceDrive;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
@@ -7,12 +8,17 @@ import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The drives that rebalancing uses: the readable ones of nodes that are up. */
 final class AvailableDrives implements Supplier<List<RebalanceDrive>> {
-    /** The rest of a drive is left to clients and repairs. */
-    private static final double MAX_USED_SHARE = 0.9;
+    /** Replaced shards stay for days. Rebalancing must stop well before their space would be taken from the history. */
+    private static final double MIN_FREE_SHARE = DriveView.SCARCE_SHARE + 0.05;
+
+    /** Left to clients and repairs without a compaction. */
+    private static final double MIN_USABLE_SHARE = 0.1;
 
     private final Supplier<ClusterView> views;
 
@@ -38,11 +44,26 @@ final class AvailableDrives implements Supplier<List<RebalanceDrive>> {
                 .toList();
     }
 
+    /** Returns the drives that cannot afford to keep replaced shards. */
+    Set<DriveId> full() {
+        return views.get().nodes(NodeRole.STORAGE).stream()
+                .flatMap(node -> node.drives().stream())
+                .filter(drive -> drive.readable() && room(drive, DriveView.SCARCE_SHARE) <= 0)
+                .map(DriveView::id)
+                .collect(Collectors.toSet());
+    }
+
+    private static long room(DriveView drive, double freeShare) {
+        long usable = drive.space().usableBytes();
+        return Math.min(
+                drive.freeBytesAbove(freeShare), usable - (long) (MIN_USABLE_SHARE * (drive.usedBytes() + usable)));
+    }
+
     private static RebalanceDrive drive(NodeView node, DriveView drive) {
         long disk = drive.diskId() == DriveView.UNKNOWN_DISK
                 ? drive.id().value().getLeastSignificantBits()
                 : drive.diskId();
-        long room = (long) (drive.capacityBytes() * MAX_USED_SHARE) - drive.usedBytes();
+        long room = room(drive, MIN_FREE_SHARE);
         return new RebalanceDrive(
                 drive.id(),
                 node.id(),

@@ -31,8 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +64,7 @@ final class RebalanceHandler implements TaskHandler {
     private final BlobCatalogue blobs;
     private final RebalancingClient catalogue;
     private final BlobMover mover;
-    private final Supplier<List<RebalanceDrive>> drives;
+    private final AvailableDrives drives;
     private final Pace pace;
     private final RebalanceSettings settings;
     private final RebalanceMeters meters;
@@ -76,7 +74,7 @@ final class RebalanceHandler implements TaskHandler {
             BlobCatalogue blobs,
             RebalancingClient catalogue,
             BlobMover mover,
-            Supplier<List<RebalanceDrive>> drives,
+            AvailableDrives drives,
             Pace pace,
             RebalanceSettings settings,
             RebalanceMeters meters,
@@ -232,8 +230,7 @@ final class RebalanceHandler implements TaskHandler {
         /** Each batch is planned with the drives as they are now, since a page can take hours. */
         private void moveNextBatch(Goal goal, Iterator<BlobStatus.Live> rest, Map<DriveId, Long> plannedLoads)
                 throws InterruptedException {
-            List<RebalanceDrive> available = drives.get();
-            RebalancePlanner planner = planner(available, plannedLoads);
+            RebalancePlanner planner = planner(drives.get(), plannedLoads);
             List<Move> batch = new ArrayList<>();
             while (rest.hasNext() && batch.size() < settings.concurrency()) {
                 BlobStatus.Live blob = rest.next();
@@ -243,10 +240,7 @@ final class RebalanceHandler implements TaskHandler {
                 };
                 relocation.ifPresent(planned -> batch.add(new Move(blob, planned)));
             }
-            Set<DriveId> full = available.stream()
-                    .filter(drive -> drive.roomBytes() == 0)
-                    .map(RebalanceDrive::id)
-                    .collect(Collectors.toSet());
+            Set<DriveId> full = batch.isEmpty() ? Set.of() : drives.full();
             List<MoveResult> results = ParallelMoves.run(batch, batch.size(), lease, move -> execute(move, full));
             for (int i = 0; i < batch.size(); i++) {
                 count(goal, batch.get(i), results.get(i));

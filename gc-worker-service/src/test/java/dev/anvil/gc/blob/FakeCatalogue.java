@@ -7,6 +7,7 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -38,6 +40,9 @@ public final class FakeCatalogue implements BlobCatalogue {
 
     /** Whether replacements are executed, but fail for the caller. */
     public boolean losesAnswers;
+
+    /** If present, replacements are refused for this reason. */
+    public Optional<RefusalReason> refusal = Optional.empty();
 
     public static BlobLayout layout(RedundancyScheme scheme, Map<Integer, ShardPlacement> shards) {
         return new BlobLayout(BlobId.create(Instant.EPOCH), 1_000, scheme, 1_024, shards);
@@ -101,6 +106,9 @@ public final class FakeCatalogue implements BlobCatalogue {
 
     @Override
     public boolean replace(BlobLayout replacements, int placementVersion, Duration keep) {
+        if (refusal.isPresent()) {
+            throw refusal.get().failure();
+        }
         if (!(lookUp(replacements.blob()) instanceof BlobStatus.Live live)
                 || live.placementVersion() != placementVersion) {
             return false;

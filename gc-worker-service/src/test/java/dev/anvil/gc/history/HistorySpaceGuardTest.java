@@ -66,6 +66,19 @@ class HistorySpaceGuardTest {
     }
 
     @Test
+    void deletesNothingForDrivesThatCannotFreeSpace() {
+        List<NodeView> nodes = new ArrayList<>(view("800/200/0").nodes());
+        List<DriveView> away = view(SCARCE).nodes(NodeRole.STORAGE).getFirst().drives();
+        nodes.add(new NodeView(
+                NodeId.create(), NodeRole.STORAGE, new HostPort("away", 1), "", NodeState.DOWN, Instant.EPOCH, away));
+        view = ClusterView.of(1, false, nodes);
+
+        guard(FIRST).run();
+
+        assertThat(requested).isEmpty();
+    }
+
+    @Test
     void onlyOneWorkerDeletes() {
         view = view(SCARCE);
 

@@ -9,15 +9,28 @@ import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.NodeId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.placement.Relocation;
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.setting.HostPort;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class BlobMoverTest {
     private static final RedundancyScheme COPIES = RedundancyScheme.copies(3);
@@ -52,6 +65,30 @@ class BlobMoverTest {
         assertThat(writes.discarded).hasSize(2);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "UP, false, true, true",
+        "DRAINING, false, true, false",
+        "UP, true, true, false",
+        "UP, false, false, false"
+    })
+    void targetMustBeAHealthyDriveThatOtherNodesReach(
+            NodeState state, boolean unreachable, boolean healthy, boolean expected) {
+        DriveView drive = new DriveView(DriveId.create(), 1_000, 0, healthy, healthy);
+        NodeView node = new NodeView(
+                NodeId.create(),
+                NodeRole.STORAGE,
+                new HostPort("node", 1),
+                "",
+                state,
+                Instant.EPOCH,
+                List.of(drive),
+                unreachable);
+
+        assertThat(MoveConfiguration.isInService(ClusterView.of(1, false, List.of(node)), drive.id()))
+                .isEqualTo(expected);
+    }
+
     @Test
     void concurrentRepairIsKeptAndOnlyTheNewShardsAreDeleted() {
         ShardPlacement repaired = shard();
@@ -73,6 +110,18 @@ class BlobMoverTest {
         assertThatThrownBy(() -> mover.move(before, twoShards, false)).isInstanceOf(ServiceFailure.class);
 
         assertThat(writes.discarded).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SHARD_TOO_OLD", "BORN_IN_FUTURE"})
+    void refusalByRuleCFailsOnlyThisBlob(RefusalReason refusal) {
+        catalogue.refusal = Optional.of(refusal);
+
+        assertThat(mover.move(before, twoShards, false)).isInstanceOf(MoveResult.Failed.class);
+
+        assertThat(writes.discarded)
+                .extracting(ShardPlacement::drive)
+                .containsExactlyInAnyOrderElementsOf(twoShards.targets().values());
     }
 
     @Test

@@ -33,8 +33,11 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scheduler, the handler and the pace together, with a simulated clock. Writing a shard takes 100 ms. */
 class RebalanceTest {
@@ -170,14 +173,48 @@ class RebalanceTest {
         assertThat(rebalancing.reports.getLast().failedBlobs()).isPositive();
     }
 
-    @Test
-    void releasesTheSpaceOfFullDrivesAtOnce() throws InterruptedException {
-        store(200, FOUR_TWO, addDrives(6, CAPACITY * 95 / 100));
+    @ParameterizedTest
+    @CsvSource({"84, P2D", "86, PT0S", "95, PT0S"})
+    void releasesTheSpaceOfFullDrivesAtOnce(int percentUsed, Duration kept) throws InterruptedException {
+        store(200, FOUR_TWO, addDrives(6, CAPACITY * percentUsed / 100));
         addDrives(1, 0);
 
         run();
 
-        assertThat(catalogue.keepTimes).containsExactly(Duration.ZERO);
+        assertThat(catalogue.keepTimes).containsExactly(kept);
+    }
+
+    /** The replaced shards stay, so a rewrite only adds bytes. History is deleted when less than 15 % are free. */
+    @ParameterizedTest
+    @CsvSource({"a disk for Anvil alone, 800000", "a disk with other files, 400000"})
+    void rewritingLeavesAFifthOfTheSpaceFree(String situation, long usableBytes) throws InterruptedException {
+        long usedBytes = 1_200_000;
+        store(900, new RedundancyScheme(2, 2), addDrives(6, usedBytes).subList(0, 4));
+        AtomicLong shards = new AtomicLong();
+        writes.onWrite =
+                (_, _) -> announceUse(usedBytes + shards.incrementAndGet() / 6 * 1_000, usedBytes + usableBytes);
+        announceUse(usedBytes, usedBytes + usableBytes);
+
+        run();
+
+        assertThat(rebalancing.movedBytes()).as(situation).isPositive();
+        assertThat(usableBytes - rebalancing.movedBytes() / 6)
+                .as(situation)
+                .isGreaterThanOrEqualTo((usedBytes + usableBytes) / 5);
+    }
+
+    private void announceUse(long usedBytes, long spaceBytes) {
+        DriveView.Space space = new DriveView.Space(Math.max(0, spaceBytes - usedBytes), 0);
+        nodes.replaceAll(node -> new NodeView(
+                node.id(),
+                NodeRole.STORAGE,
+                new HostPort("node", 1),
+                "",
+                NodeState.UP,
+                now,
+                node.drives().stream()
+                        .map(drive -> new DriveView(drive.id(), CAPACITY, usedBytes, true, true, drive.diskId(), space))
+                        .toList()));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.history;
 
+import dev.anvil.metadata.blob.PostRestoreDeletionHalt;
 import dev.anvil.metadata.blob.ShardAgeSettings;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
@@ -47,6 +48,7 @@ public final class HistoryExpiry {
     private record Step(int rows, long freedBytes) {}
 
     private final RegionalDatabase database;
+    private final PostRestoreDeletionHalt deletionHalt;
     private final Duration defaultRetention;
     private final Duration reclaimDelay;
     private UUID lastBucket = START;
@@ -54,6 +56,7 @@ public final class HistoryExpiry {
 
     public HistoryExpiry(RegionalDatabase database, HistorySettings settings, ShardAgeSettings shardAges) {
         this.database = database;
+        this.deletionHalt = new PostRestoreDeletionHalt(database);
         this.defaultRetention = settings.retention();
         this.reclaimDelay = shardAges.reclaimDelay();
     }
@@ -100,8 +103,14 @@ public final class HistoryExpiry {
         }
     }
 
-    /** Deletes the oldest history of all buckets until blobs of this size are unused, for some seconds at most. */
+    /**
+     * Deletes the oldest history of all buckets until blobs of this size are unused, for some seconds at most. Deletes
+     * nothing while the deletion of shards is halted, because no space would become free.
+     */
     public Dropped dropOldest(long bytes) {
+        if (deletionHalt.state().isHalted()) {
+            return new Dropped(0, true);
+        }
         return dropOldest(bytes, Long.MAX_VALUE);
     }
 

@@ -11,6 +11,7 @@ import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.blob.PostRestoreDeletionHalt;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
@@ -192,6 +193,13 @@ class HistoryIT {
                 alone.catalogue.put(buckets.get(i % 2), "k" + i, 100);
                 alone.catalogue.delete(buckets.get(i % 2), "k" + i);
             }
+
+            PostRestoreDeletionHalt halt = new PostRestoreDeletionHalt(alone.catalogue.database);
+            halt.noteSeenEpoch(halt.state().epoch() + 1);
+            assertThat(alone.catalogue.expiry.dropOldest(250))
+                    .as("while no shards are deleted")
+                    .isEqualTo(new HistoryExpiry.Dropped(0, true));
+            halt.resume();
 
             assertThat(alone.catalogue.expiry.dropOldest(250)).isEqualTo(new HistoryExpiry.Dropped(300, false));
             assertThat(alone.catalogue

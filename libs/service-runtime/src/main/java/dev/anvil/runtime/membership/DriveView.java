@@ -12,6 +12,12 @@ public record DriveView(
     public static final long UNKNOWN_DISK = 0;
 
     /**
+     * With less free space than this share, history and replaced shards are deleted early. It must be sufficient for the
+     * writes that arrive until their space is free.
+     */
+    public static final double SCARCE_SHARE = 0.15;
+
+    /**
      * The space that new shards can use.
      *
      * @param usableBytes this drive's part of the free space above the reserve
@@ -36,6 +42,14 @@ public record DriveView(
                 readable,
                 UNKNOWN_DISK,
                 new Space(Math.max(0, capacityBytes - usedBytes), 0));
+    }
+
+    /**
+     * Returns by how much the free bytes, with those that compaction can free, exceed a share of the space; negative if
+     * they are fewer. The space is what Anvil uses plus what it could still use, without the files of other programs.
+     */
+    public long freeBytesAbove(double share) {
+        return space.usableBytes() + space.deadBytes() - Math.round(share * (usedBytes + space.usableBytes()));
     }
 
     /** Returns whether the drives differ only in their usage, which changes constantly and is not urgent. */

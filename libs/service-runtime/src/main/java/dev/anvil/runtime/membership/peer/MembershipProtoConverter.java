@@ -96,6 +96,10 @@ public final class MembershipProtoConverter {
     }
 
     public static DriveView drive(Drive drive) {
+        // A writable drive has usable bytes, so only an earlier release announces none.
+        long usableBytes = drive.getWritable() && drive.getUsableBytes() == 0
+                ? Math.max(0, drive.getCapacityBytes() - drive.getUsedBytes())
+                : drive.getUsableBytes();
         return new DriveView(
                 DriveId.parse(drive.getDriveId()),
                 drive.getCapacityBytes(),
@@ -103,7 +107,7 @@ public final class MembershipProtoConverter {
                 drive.getWritable(),
                 drive.getReadable(),
                 drive.getDiskId(),
-                new DriveView.Space(drive.getUsableBytes(), drive.getDeadBytes()));
+                new DriveView.Space(usableBytes, drive.getDeadBytes()));
     }
 
     public static Role role(NodeRole role) {
