@@ -202,18 +202,19 @@ class GrowingClusterIT {
     @Test
     @Order(6)
     void nodeWithStorageRoleAddsItsDrives() {
+        // Blobs with 4+2, also deleted ones in the history, need six drives after the second node is drained.
         ClusterNode added = new ClusterNode(
-                folder.resolve("node-3"), shared(first), "--drives", "2", "--roles", "storage,membership");
+                folder.resolve("node-3"), shared(first), "--drives", "4", "--roles", "storage,membership");
         third = added;
         added.up();
         Waiting.until("three nodes", Duration.ofSeconds(5), () -> first.counts().equals(Map.of("up", 3L)));
         // The services of a node appear one by one.
         Waiting.until(
-                "a node with storage, membership and two drives",
+                "a node with storage, membership and four drives",
                 Duration.ofSeconds(10),
                 () -> first.view().nodes().stream()
                         .anyMatch(node -> node.roles().equals(List.of("storage", "membership"))
-                                && node.drives().size() == 2));
+                                && node.drives().size() == 4));
         try (Meters meters = new Meters(added)) {
             assertThat(meters.sum("anvil_cluster_members", "state=\"up\"")).isEqualTo(3);
             assertThat(meters.sum("anvil_storage_drive_failed", "service=\"storage-node\""))

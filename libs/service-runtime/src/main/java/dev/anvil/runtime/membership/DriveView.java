@@ -12,8 +12,8 @@ public record DriveView(
     public static final long UNKNOWN_DISK = 0;
 
     /**
-     * With less free space than this share, history and replaced shards are deleted early. It must be sufficient for the
-     * writes that arrive until their space is free.
+     * With less free space than this share, history and replaced shards are deleted early. It must be sufficient for
+     * the writes that arrive until their space is free.
      */
     public static final double SCARCE_SHARE = 0.15;
 
