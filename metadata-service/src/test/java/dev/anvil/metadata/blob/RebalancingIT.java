@@ -102,7 +102,7 @@ class RebalancingIT {
         assertThat(garbage(before)).hasSize(6);
         assertThat(garbage(wider)).isEmpty();
 
-        CATALOGUE.delete(bucket, "k");
+        CATALOGUE.deleteForGood(bucket, "k");
         assertThat(forget(wider)).isTrue();
         assertThat(garbage(wider)).hasSize(12);
     }
@@ -126,7 +126,7 @@ class RebalancingIT {
                 .isFalse();
         assertThat(layoutOf("k")).isEqualTo(wider);
 
-        CATALOGUE.delete(bucket, "k");
+        CATALOGUE.deleteForGood(bucket, "k");
         assertThat(CATALOGUE.blobs.replaceShards(replacements(blob, EIGHT_FOUR, 0), 2, DAY))
                 .as("after a deletion")
                 .isFalse();

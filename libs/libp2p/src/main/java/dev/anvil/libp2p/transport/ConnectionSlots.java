@@ -1,5 +1,6 @@
 package dev.anvil.libp2p.transport;
 
+import java.nio.ByteBuffer;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,7 +12,7 @@ import java.util.Map;
 final class ConnectionSlots {
     private final QuicLimits limits;
     private final Map<InetAddress, Integer> perAddress = new HashMap<>();
-    private final Map<InetAddress, Integer> handshakesPerAddress = new HashMap<>();
+    private final Map<ByteBuffer, Integer> handshakesPerAddress = new HashMap<>();
     private int accepted;
     private int handshakes;
 
@@ -23,20 +24,26 @@ final class ConnectionSlots {
     synchronized boolean tryAccept(InetAddress address) {
         int fromAddress = perAddress.getOrDefault(address, 0);
         if (accepted >= limits.maxConnections()
-                || handshakesPerAddress.getOrDefault(address, 0) >= limits.maxHandshakes() - handshakes
+                || handshakesPerAddress.getOrDefault(networkOf(address), 0) >= limits.maxHandshakes() - handshakes
                 || fromAddress >= limits.maxConnectionsPerAddress()) {
             return false;
         }
         accepted++;
         handshakes++;
-        handshakesPerAddress.merge(address, 1, Integer::sum);
+        handshakesPerAddress.merge(networkOf(address), 1, Integer::sum);
         perAddress.put(address, fromAddress + 1);
         return true;
     }
 
     synchronized void handshakeOver(InetAddress address) {
-        handshakesPerAddress.computeIfPresent(address, (_, count) -> count == 1 ? null : count - 1);
+        handshakesPerAddress.computeIfPresent(networkOf(address), (_, count) -> count == 1 ? null : count - 1);
         handshakes--;
+    }
+
+    /** With IPv6, one client usually has all addresses of a /64 network. */
+    private static ByteBuffer networkOf(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        return ByteBuffer.wrap(bytes, 0, Math.min(bytes.length, Long.BYTES));
     }
 
     synchronized void closed(InetAddress address) {

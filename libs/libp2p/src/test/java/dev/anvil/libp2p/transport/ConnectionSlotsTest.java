@@ -36,6 +36,16 @@ final class ConnectionSlotsTest {
     }
 
     @Test
+    void theAddressesOfAnIpv6NetworkShareTheirHandshakes() {
+        ConnectionSlots usual = new ConnectionSlots(QuicLimits.DEFAULT);
+        for (int i = 1; i <= QuicLimits.DEFAULT.maxHandshakes(); i++) {
+            usual.tryAccept(InetAddress.ofLiteral("2001:db8::" + i));
+        }
+
+        assertThat(usual.tryAccept(InetAddress.ofLiteral("2001:db8:0:1::1"))).isTrue();
+    }
+
+    @Test
     void concurrentHandshakesAreLimited() {
         slots.tryAccept(ONE);
         slots.tryAccept(ONE);
