@@ -135,3 +135,27 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
         run: gh release create "$VERSION" release/* --title "Anvil ${VERSION#v}" --generate-notes --verify-tag
+
+  maven-central:
+    needs: publish
+    if: vars.MAVEN_CENTRAL_USER != ''
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: "25"
+          server-id: central
+          server-username: MAVEN_CENTRAL_USER
+          server-password: MAVEN_CENTRAL_TOKEN
+      - name: anvil-testcontainers
+        env:
+          MAVEN_CENTRAL_USER: ${{ vars.MAVEN_CENTRAL_USER }}
+          MAVEN_CENTRAL_TOKEN: ${{ secrets.MAVEN_CENTRAL_TOKEN }}
+          MAVEN_GPG_KEY: ${{ secrets.MAVEN_GPG_KEY }}
+          MAVEN_GPG_PASSPHRASE: ${{ secrets.MAVEN_GPG_PASSPHRASE }}
+        run: |
+          mvn -B -ntp versions:set -DnewVersion="${VERSION#v}"
+          mvn -B -ntp -pl anvil-testcontainers -Danvil.repository="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" -DskipTests deploy
