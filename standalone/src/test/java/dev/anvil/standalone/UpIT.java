@@ -97,7 +97,7 @@ class UpIT {
         assertThat(stopped.env()).doesNotExist();
         assertThat(stopped.postgres().resolve("data/postmaster.pid")).doesNotExist();
 
-        try (Up up = Up.ready(data);
+        try (Up up = Up.ready(data, Map.of("ANVIL_HISTORY_RETENTION", "0s"));
                 S3Client s3 = up.s3()) {
             for (String name :
                     List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "JWT_SECRET", "GLOBAL_DATABASE_URL")) {
