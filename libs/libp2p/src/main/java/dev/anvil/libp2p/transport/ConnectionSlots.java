@@ -1,7 +1,7 @@
 package dev.anvil.libp2p.transport;
 
-import java.nio.ByteBuffer;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 
