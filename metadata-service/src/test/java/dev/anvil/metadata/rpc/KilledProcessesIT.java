@@ -51,6 +51,9 @@ class KilledProcessesIT {
                     .hasSize(3);
             run.requireAnOrder();
             Invariants.hold(postgres.jdbcClient("regional"));
+            postgres.jdbcClient("regional")
+                    .sql("update bucket set history_retention = '0'")
+                    .update();
             everyDeadBlobIsReclaimedOnce(postgres);
         }
     }
@@ -95,6 +98,10 @@ class KilledProcessesIT {
     private static void everyDeadBlobIsReclaimedOnce(KillablePostgres postgres) {
         String dead = "select blob_id::text from blob where state = 2";
         String waiting = "select subject from outbox where type = 1";
+        Eventually.holds(
+                "the history has expired",
+                () -> strings(postgres, "regional", "select key from object_history")
+                        .isEmpty());
         Eventually.holds(
                 "all is handed over",
                 () -> strings(postgres, "regional", waiting).isEmpty());
