@@ -9,14 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
-import org.commonmark.parser.beta.InlineContentParser;
-import org.commonmark.parser.beta.InlineContentParserFactory;
-import org.commonmark.parser.beta.ParsedInline;
 import org.commonmark.renderer.html.HtmlRenderer;
 
 /** Converts Markdown to HTML. Some short documents need much time or memory; they are refused. */
@@ -24,7 +20,13 @@ final class MarkdownRenderer {
     private static final int MAX_CHARACTERS = 512 << 10;
     private static final int MAX_NESTING = 50;
     private static final int MAX_CELLS = 50_000;
-    private static final Duration MAX_TIME = Duration.ofSeconds(3);
+    private static final Duration MAX_TIME = Duration.ofMillis(1_500);
+
+    /** At each of these characters, the parser may search and copy the rest of the paragraph. */
+    private static final String SEARCH_STARTS = "<[]`*_&";
+
+    private static final long MAX_SEARCHED = 2 << 20;
+    private static final int MAX_SEARCHED_PER_CHARACTER = 96;
 
     private static final List<TablesExtension> EXTENSIONS = List.of((TablesExtension) TablesExtension.create());
     private static final HtmlRenderer HTML = HtmlRenderer.builder()
@@ -37,6 +39,7 @@ final class MarkdownRenderer {
     private static final class TooComplexException extends RuntimeException {}
 
     private final long startNanos = System.nanoTime();
+    private long searched;
 
     private MarkdownRenderer() {}
 
@@ -47,7 +50,8 @@ final class MarkdownRenderer {
         }
         try {
             LimitedHtml html = new LimitedHtml();
-            HTML.render(new MarkdownRenderer().parse(markdown), html);
+            new MarkdownRenderer().requireCheapParagraphs(markdown);
+            HTML.render(parser().build().parse(markdown), html);
             return Optional.of(html.toString());
         } catch (TooComplexException _) {
             return Optional.empty();
@@ -68,17 +72,26 @@ final class MarkdownRenderer {
         return cells > MAX_CELLS;
     }
 
-    private Node parse(String markdown) {
+    private static Parser.Builder parser() {
+        return Parser.builder().extensions(EXTENSIONS).maxOpenBlockParsers(MAX_NESTING);
+    }
+
+    /** Splits the document into blocks, and estimates the worst case for their content instead of parsing it. */
+    private void requireCheapParagraphs(String markdown) {
         try {
-            return Parser.builder()
-                    .extensions(EXTENSIONS)
-                    .maxOpenBlockParsers(MAX_NESTING)
-                    .customInlineContentParserFactory(new TimeCheck())
+            parser().inlineParserFactory(_ -> (lines, _) -> searched += worstCase(lines.getContent()))
                     .build()
                     .parseReader(new TimedReader(markdown));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        if (searched > MAX_SEARCHED + (long) MAX_SEARCHED_PER_CHARACTER * markdown.length()) {
+            throw new TooComplexException();
+        }
+    }
+
+    private static long worstCase(String paragraph) {
+        return paragraph.chars().filter(c -> SEARCH_STARTS.indexOf(c) >= 0).count() * paragraph.length();
     }
 
     private void checkTime() {
@@ -110,22 +123,6 @@ final class MarkdownRenderer {
         public int read(char[] buffer, int offset, int length) throws IOException {
             checkTime();
             return super.read(buffer, offset, Math.min(length, MAX_READ));
-        }
-    }
-
-    /** Checks the time at the characters for which the parser may search the rest of the paragraph. */
-    private final class TimeCheck implements InlineContentParserFactory {
-        @Override
-        public Set<Character> getTriggerCharacters() {
-            return Set.of('<', '[', ']', '!', '`', '*', '_', '&');
-        }
-
-        @Override
-        public InlineContentParser create() {
-            return _ -> {
-                checkTime();
-                return ParsedInline.none();
-            };
         }
     }
 

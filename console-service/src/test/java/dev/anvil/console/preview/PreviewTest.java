@@ -34,7 +34,15 @@ class PreviewTest {
     /** Each of them would need gigabytes, minutes or a deep stack. */
     @ParameterizedTest
     @ValueSource(
-            strings = {"wide table", "long table", "table without bars", "references", "long address", "quotations"})
+            strings = {
+                "wide table",
+                "long table",
+                "table without bars",
+                "references",
+                "long address",
+                "quotations",
+                "tags"
+            })
     void complexMarkdownIsShownAsText(String kind) {
         String markdown = switch (kind) {
             case "wide table" -> "|a".repeat(5_000) + "\n" + "|-".repeat(5_000) + "\n" + "|\n".repeat(5_000);
@@ -43,6 +51,7 @@ class PreviewTest {
                 "|a".repeat(5_000) + "\n" + "|-".repeat(5_000) + "\n\u2003\n" + "a\n".repeat(5_000);
             case "long address" -> "[a]: http://host/" + "%".repeat(60_000) + "\n\n" + "[a] ".repeat(15_000);
             case "references" -> "[a]: <u".repeat(18_000);
+            case "tags" -> "[a]<u".repeat(8_000);
             default -> ">".repeat(30_000);
         };
         long startNanos = System.nanoTime();
@@ -50,6 +59,12 @@ class PreviewTest {
         assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(30));
         assertThat(preview.html().length()).isLessThan(1 << 20);
         assertThat(preview.text()).isEqualTo(markdown);
+    }
+
+    @Test
+    void longListOfLinksIsRendered() {
+        String markdown = "* [A **fast** store](https://example.com/a_b) with `code` & more\n".repeat(1_500);
+        assertThat(preview("a.md", markdown).html()).contains("<strong>fast</strong>");
     }
 
     private static List<List<String>> rows(String key, String text) {

@@ -3,6 +3,7 @@ package dev.anvil.fuzz;
 import com.sun.management.ThreadMXBean;
 import dev.anvil.gateway.body.FuzzedBodies;
 import dev.anvil.gateway.grpc.FuzzedCalls;
+import dev.anvil.gateway.s3.archive.FuzzedArchives;
 import dev.anvil.gateway.s3.form.FuzzedForms;
 import dev.anvil.gateway.s3.multipart.FuzzedUploads;
 import dev.anvil.gateway.s3.object.FuzzedDeletions;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 @SuppressWarnings("ImmutableEnumChecker") // The targets are static methods.
 enum FuzzedParser {
     AWS_CHUNKED(FuzzedBodies::awsChunked),
+    ARCHIVE(FuzzedArchives::archive),
     FORM(FuzzedForms::form),
     FORM_POLICY(FuzzedForms::policy),
     SETTING(FuzzedSettings::setting),
