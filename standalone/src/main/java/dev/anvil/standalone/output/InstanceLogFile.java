@@ -111,7 +111,7 @@ public final class InstanceLogFile {
     }
 
     private RollingFileAppender<ILoggingEvent> file(Path file) {
-        RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
+        RollingFileAppender<ILoggingEvent> appender = new BatchingFileAppender();
         appender.setContext(context);
         appender.setFile(file.toString());
         FixedWindowRollingPolicy window = new FixedWindowRollingPolicy();

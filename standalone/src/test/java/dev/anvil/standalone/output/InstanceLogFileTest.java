@@ -47,6 +47,27 @@ class InstanceLogFileTest {
         assertThat(Files.readString(file)).hasLineCount(1).contains("a detail");
     }
 
+    @Test
+    void linesOfTheAccessLogAreWrittenWithoutFurtherLines() throws IOException {
+        Path file = folder.resolve("anvil.log");
+        LoggerContext context = new LoggerContext();
+        context.setMDCAdapter(MDC.getMDCAdapter());
+        InstanceLogFile _ = InstanceLogFile.to(file, LogFormat.TEXT, LogLevel.INFO, context);
+        try {
+            context.getLogger(BatchingFileAppender.ACCESS_LOGGER).info("first request");
+            assertThat(Files.readString(file)).hasLineCount(1);
+            context.getLogger(BatchingFileAppender.ACCESS_LOGGER).info("second request");
+            context.getLogger("dev.anvil.test").warn("a warning");
+            assertThat(Files.readString(file)).hasLineCount(3);
+            context.getLogger(BatchingFileAppender.ACCESS_LOGGER).info("last request");
+            // Closing waits for the scheduled tasks.
+            context.getScheduledExecutorService().close();
+            assertThat(Files.readString(file)).hasLineCount(4);
+        } finally {
+            context.stop();
+        }
+    }
+
     private String logged(LogFormat format) throws IOException {
         Path file = folder.resolve("anvil.log");
         LoggerContext context = new LoggerContext();

@@ -30,8 +30,8 @@ import picocli.CommandLine.Spec;
             "Compares Anvil with other S3 stores on this machine.",
             "",
             "Starts Anvil and those of minio, weed (SeaweedFS), rustfs and garage that are on the PATH, each with six"
-                    + " folders as drives. Loads all stores in turn, several times, and prints the medians and the"
-                    + " ratios. Takes about ten minutes."
+                    + " folders as drives. Measures their first minute, warms them up, loads all in turn, several"
+                    + " times, and prints the medians and the ratios. Takes about five minutes for each store."
         },
         footer = {"", "Example:", "  anvil bench compare --workload put,get"})
 public final class BenchCompareStores implements Callable<Integer> {
@@ -55,12 +55,17 @@ public final class BenchCompareStores implements Callable<Integer> {
 
     private static final Group FIRST_PUTS = new Group("4KiB", 16, 2_000, List.of(Workload.put));
 
+    private static final Group SMALL_OBJECTS = new Group(
+            "4KiB",
+            32,
+            2_000,
+            List.of(Workload.put, Workload.get, Workload.head, Workload.list, Workload.copy, Workload.delete));
+
+    /** A store is warm when a pass over the small objects is less than this factor faster than the one before. */
+    private static final double WARM_FACTOR = 1.05;
+
     private static final List<Group> GROUPS = List.of(
-            new Group(
-                    "4KiB",
-                    32,
-                    2_000,
-                    List.of(Workload.put, Workload.get, Workload.head, Workload.list, Workload.copy, Workload.delete)),
+            SMALL_OBJECTS,
             new Group("1MiB", 16, 64, List.of(Workload.mixed)),
             new Group("64MiB", 4, 8, List.of(Workload.put, Workload.get, Workload.multipart)),
             new Group("50MiB", 8, 8, List.of(Workload.getpart)));
@@ -93,6 +98,14 @@ public final class BenchCompareStores implements Callable<Integer> {
 
     @Option(names = "--duration", defaultValue = "5s", description = "Of each workload. Default: ${DEFAULT-VALUE}.")
     private String duration = "5s";
+
+    @Option(
+            names = "--warm-up",
+            defaultValue = "6",
+            description =
+                    "The maximum number of passes over the small objects before the rounds. The first one is shown as"
+                            + " the first minute. Default: ${DEFAULT-VALUE}.")
+    private int warmUpPasses = 6;
 
     public BenchCompareStores() {
         this(System.getenv().getOrDefault("PATH", ""), System.getenv().getOrDefault("ANVIL_COMMAND", "anvil"));
@@ -132,6 +145,9 @@ public final class BenchCompareStores implements Callable<Integer> {
                     stores.put(program, RivalStoreProcess.start(program, path, folder.resolve(program)));
                     measureStart(program, stores.get(program));
                 }
+            }
+            for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
+                warmUp(store.getKey(), store.getValue());
             }
             measureLoad(stores);
             measureIdle(stores);
@@ -186,6 +202,27 @@ public final class BenchCompareStores implements Callable<Integer> {
             }
         } catch (IOException e) {
             printProgress(name + " cannot be measured directly after the start: " + e.getMessage());
+        }
+    }
+
+    /** Loads the store until it does not get faster any more. */
+    private void warmUp(String name, StoreProcess store) throws IOException, InterruptedException {
+        double previous = 0;
+        for (int pass = 1; pass <= warmUpPasses; pass++) {
+            printProgress("warming up: " + name + ", pass " + pass);
+            List<Result> measured = run(store.target(), SMALL_OBJECTS);
+            if (pass == 1 && store.secondsUntilReady().isPresent()) {
+                measured.forEach(result -> add(
+                        result.workload() + " " + SMALL_OBJECTS.size() + ", first minute", name, result.perSecond()));
+            }
+            double geometricMean = Math.exp(measured.stream()
+                    .mapToDouble(result -> Math.log(result.perSecond()))
+                    .average()
+                    .orElse(Double.NEGATIVE_INFINITY));
+            if (geometricMean <= previous * WARM_FACTOR) {
+                return;
+            }
+            previous = geometricMean;
         }
     }
 

@@ -72,6 +72,7 @@ class BenchCompareStoresTest {
                                                 .toList()),
                         "--workload=head",
                         "--rounds=1",
+                        "--warm-up=1",
                         "--duration=1s");
     }
 
@@ -85,6 +86,7 @@ class BenchCompareStoresTest {
                 .satisfies(lines -> assertThat(lines.get(0)).matches("requests per second +ours +another"))
                 .satisfies(lines ->
                         assertThat(lines.get(1)).matches("head 4KiB, 32 clients +[0-9.]+ +[0-9.]+ \\( *[0-9.]+\\)"));
+        assertThat(err.toString()).contains("warming up: another, pass 1").doesNotContain("pass 2");
         assertThat(folder).isDirectoryNotContaining("glob:**/anvil-bench-*");
     }
 
