@@ -6,8 +6,12 @@ import dev.anvil.libp2p.gossip.Gossip;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.host.PeerListener;
 import dev.anvil.libp2p.hostkey.PeerId;
+import dev.anvil.libp2p.transport.Connection;
+import dev.anvil.libp2p.transport.QuicLimits;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.log.LogRateLimiter;
+import dev.anvil.runtime.memory.MemoryAccount;
+import dev.anvil.runtime.port.ConnectionsByAddress;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -45,6 +49,9 @@ final class ClusterAdmission implements PeerListener {
     private final LogRateLimiter logLimiter;
     private final boolean hasJoinAddresses;
     private final Runnable onAdmitted;
+    /** Each can fill its receive window, which is native memory. */
+    private final ConnectionsByAddress<Connection> unverified;
+
     private final SecureRandom random = new SecureRandom();
     private final Set<PeerId> members = ConcurrentHashMap.newKeySet();
     private volatile boolean onlyRejected;
@@ -59,6 +66,7 @@ final class ClusterAdmission implements PeerListener {
             ClusterSecret secret,
             String region,
             LogRateLimiter logLimiter,
+            MemoryAccount memory,
             boolean hasJoinAddresses,
             Runnable onAdmitted) {
         this.host = host;
@@ -68,6 +76,9 @@ final class ClusterAdmission implements PeerListener {
         this.logLimiter = logLimiter;
         this.hasJoinAddresses = hasJoinAddresses;
         this.onAdmitted = onAdmitted;
+        int window = QuicLimits.DEFAULT.connectionWindowBytes();
+        this.unverified = new ConnectionsByAddress<>(memory.maxItems(window));
+        memory.countOutside(() -> (long) unverified.size() * window);
         this.endpoint = new RequestReplyEndpoint(host, PROTOCOL, MAX_BYTES);
         endpoint.serve(this::respond);
     }
@@ -87,7 +98,18 @@ final class ClusterAdmission implements PeerListener {
 
     @Override
     public void connected(PeerId peer) {
-        Thread.ofVirtual().name("membership-admission").start(() -> authenticate(peer));
+        host.connectionTo(peer).ifPresent(connection -> {
+            unverified
+                    .add(connection, connection.remoteAddress())
+                    .ifPresent(displaced -> host.disconnect(displaced.peer(), "too many unverified peers"));
+            Thread.ofVirtual().name("membership-admission").start(() -> {
+                try {
+                    authenticate(peer);
+                } finally {
+                    unverified.remove(connection);
+                }
+            });
+        });
     }
 
     @Override

@@ -22,6 +22,8 @@ import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.log.LogRateLimiter;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -90,6 +92,7 @@ public final class ClusterGossip implements AutoCloseable {
             ConcurrentRoster roster,
             Host host,
             ClusterSecret secret,
+            MemoryBudget memory,
             MeterRegistry meters) {
         this.settings = settings;
         this.clock = clock;
@@ -106,6 +109,7 @@ public final class ClusterGossip implements AutoCloseable {
                 secret,
                 settings.region(),
                 new LogRateLimiter(clock),
+                memory.openShare("gossip-unverified-connections", MemoryArea.DIRECT, 4),
                 settings.joinsExistingCluster(),
                 this::publishSoon);
         this.connections = new ClusterConnections(host);

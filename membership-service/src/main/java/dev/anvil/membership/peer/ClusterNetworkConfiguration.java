@@ -11,6 +11,7 @@ import dev.anvil.membership.view.ConcurrentRoster;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -56,10 +57,11 @@ class ClusterNetworkConfiguration {
             InstantSource clock,
             ConcurrentRoster roster,
             ClusterSecret secret,
+            MemoryBudget memory,
             MeterRegistry meters) {
         HostSettings host =
                 new HostSettings(settings.listenAddresses(), settings.announced(), "anvil", QuicLimits.DEFAULT, REDIAL);
-        return new ClusterGossip(settings, clock, roster, new Host(key, host), secret, meters);
+        return new ClusterGossip(settings, clock, roster, new Host(key, host), secret, memory, meters);
     }
 
     @Bean

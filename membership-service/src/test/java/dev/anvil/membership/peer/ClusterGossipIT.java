@@ -11,7 +11,9 @@ import dev.anvil.libp2p.gossip.Topic;
 import dev.anvil.libp2p.host.DialException;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.host.HostSettings;
+import dev.anvil.libp2p.host.PeerListener;
 import dev.anvil.libp2p.hostkey.HostKey;
+import dev.anvil.libp2p.hostkey.PeerId;
 import dev.anvil.membership.gossip.MemberHeartbeat;
 import dev.anvil.membership.gossip.MemberId;
 import dev.anvil.membership.gossip.SelfReportedStatus;
@@ -28,6 +30,8 @@ import dev.anvil.runtime.log.LogRateLimiter;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,6 +47,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
@@ -76,6 +81,9 @@ class ClusterGossipIT {
                         Duration.ZERO,
                         Duration.ofSeconds(5)),
                 InstantSource.system());
+        /** Sufficient for four peers that have not proven the secret. */
+        final MemoryBudget memory = new MemoryBudget(512 << 20, 40 << 20);
+
         final ClusterGossip gossip;
         final Host host;
 
@@ -97,7 +105,7 @@ class ClusterGossipIT {
                     Duration.ofMinutes(1),
                     Duration.ofSeconds(30));
             host = host(settings.listenAddresses());
-            gossip = new ClusterGossip(settings, InstantSource.system(), roster, host, secret, meters);
+            gossip = new ClusterGossip(settings, InstantSource.system(), roster, host, secret, memory, meters);
             roster.register().announce(new Announcement(node, NodeRole.GATEWAY, "127.0.0.1:1", "", List.of()));
             gossip.start();
             open.add(gossip);
@@ -257,6 +265,39 @@ class ClusterGossipIT {
     }
 
     @Test
+    void peersThatDoNotProveTheSecretDisplaceEachOther() throws InterruptedException, IOException, DialException {
+        Participant first = new Participant(OURS, "");
+        Participant second = new Participant(OURS, first.gossip.address());
+        await(() -> first.upNodes() == 2);
+        List<String> reasons = new CopyOnWriteArrayList<>();
+        PeerListener displaced = new PeerListener() {
+            @Override
+            public void connected(PeerId peer) {}
+
+            @Override
+            public void disconnected(PeerId peer, String reason) {
+                reasons.add(reason);
+            }
+        };
+
+        for (int i = 0; i < 8; i++) {
+            Host silent = host(List.of(Multiaddr.parse("/ip4/127.0.0.1/udp/0/quic-v1")));
+            open.add(silent);
+            silent.addStreamHandler("/anvil/admission/1", 3, (_, _, _) -> {});
+            silent.addListener(displaced);
+            silent.start().dial(Multiaddr.parse(first.gossip.address()));
+        }
+
+        await(() -> reasons.stream().anyMatch(reason -> reason.contains("too many unverified peers")));
+        assertThat(first.host.peers()).contains(second.host.peerId());
+        assertThat(first.memory.accounts())
+                .singleElement()
+                .satisfies(account -> assertThat(account.usedBytes()).isBetween(1L, account.maxBytes()));
+        Participant third = new Participant(OURS, first.gossip.address());
+        await(() -> first.upNodes() == 3 && third.upNodes() == 3);
+    }
+
+    @Test
     void dropsUnsignedAndReplayedHeartbeats() throws InterruptedException, IOException, DialException {
         Participant first = new Participant(OURS, "");
         Host host = host(List.of(Multiaddr.parse("/ip4/127.0.0.1/udp/0/quic-v1")));
@@ -264,7 +305,15 @@ class ClusterGossipIT {
         Gossip gossip = Gossip.startOn(host, GossipSettings.DEFAULT.byAdmissionOnly());
         open.add(gossip);
         LogRateLimiter logLimiter = new LogRateLimiter(InstantSource.system());
-        ClusterAdmission admission = new ClusterAdmission(host, gossip, OURS, "here", logLimiter, false, () -> {});
+        ClusterAdmission admission = new ClusterAdmission(
+                host,
+                gossip,
+                OURS,
+                "here",
+                logLimiter,
+                new MemoryBudget(512 << 20, 512 << 20).openShare("peers", MemoryArea.DIRECT, 4),
+                false,
+                () -> {});
         host.addListener(admission);
         gossip.subscribe(TOPIC, MessageValidator.ACCEPT_ALL, _ -> {});
         host.start();

@@ -74,6 +74,8 @@ public class FairHttp11Protocol extends Http11NioProtocol {
     @Override
     public void start() throws Exception {
         setMaxKeepAliveRequests(MAX_REQUESTS_IN_A_ROW);
+        // Processors keep their buffers for request heads, which the memory of the connections has to cover.
+        setProcessorCache(HttpConnectionLimiter.maxIncompleteHeads(getMaxConnections() - SPARE_CONNECTIONS));
         super.start();
         timeoutCheck = getUtilityExecutor()
                 .scheduleWithFixedDelay(

@@ -63,9 +63,13 @@ final class HttpConnectionLimiter {
         long incompleteHeads = connections.values().stream()
                 .filter(other -> other.state() == State.READING_HEAD && other.isOpen())
                 .count();
-        if (incompleteHeads > Math.max(1, limit / INCOMPLETE_HEADS_DIVISOR)) {
+        if (incompleteHeads > maxIncompleteHeads(limit)) {
             shutdownInput(oldest(EnumSet.of(State.READING_HEAD)));
         }
+    }
+
+    static int maxIncompleteHeads(int limit) {
+        return Math.max(1, limit / INCOMPLETE_HEADS_DIVISOR);
     }
 
     /** Ends connections without a complete request head after this time. Called every second. */
