@@ -1,8 +1,11 @@
 package dev.anvil.cli;
 
+import dev.anvil.cli.connection.ConnectionOptions;
+import dev.anvil.cli.output.ErrorMessageFormatter;
+import dev.anvil.cli.output.Output;
 import dev.anvil.client.AppAdminRole;
 import dev.anvil.model.AppPolicy;
-import java.io.PrintWriter;
+import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
@@ -19,23 +22,32 @@ public final class AnvilCli {
     private AnvilCli() {}
 
     public static void main(String[] arguments) {
-        GRPC_LOGGER.setLevel(Level.OFF);
-        System.exit(commandLine().execute(arguments));
+        System.exit(execute(arguments));
     }
 
-    /** Returns the client commands. */
-    public static CommandLine commandLine() {
-        CommandLine commands = new CommandLine(new AnvilCommand());
+    static int execute(String... arguments) {
+        GRPC_LOGGER.setLevel(Level.OFF);
+        return commandLine(arguments).execute(arguments);
+    }
+
+    /** Returns the client commands that these arguments need; without arguments all of them. */
+    public static CommandLine commandLine(String... arguments) {
+        CommandLine commands = CommandTree.of(AnvilCommand.class, List.of(arguments));
         commands.registerConverter(AppPolicy.class, AnvilCli::parsePolicy);
         commands.registerConverter(AppAdminRole.class, AnvilCli::parseRole);
         commands.registerConverter(Long.TYPE, AnvilCli::parseWholeNumber);
         commands.registerConverter(Integer.TYPE, text -> Math.toIntExact(parseWholeNumber(text)));
         commands.setExecutionExceptionHandler((failure, command, _) -> {
-            PrintWriter err = command.getErr();
-            err.println("anvil: " + ErrorMessageFormatter.of(failure));
-            err.flush();
+            Output.printFailure(
+                    command,
+                    "anvil",
+                    ConnectionOptions.diagnose(command.getCommandSpec(), failure)
+                            .orElseGet(() -> ErrorMessageFormatter.of(failure)));
             return CommandLine.ExitCode.SOFTWARE;
         });
+        commands.setParameterExceptionHandler(new UsageErrorHandler());
+        // Keys and the names of files may begin with @.
+        commands.setExpandAtFiles(false);
         commands.setUsageHelpAutoWidth(true);
         commands.setUsageHelpLongOptionsMaxWidth(26);
         commands.setAbbreviatedSubcommandsAllowed(false);

@@ -8,7 +8,13 @@ import dev.anvil.cli.bucket.BucketCommands;
 import dev.anvil.cli.local.DownCommand;
 import dev.anvil.cli.local.LogsCommand;
 import dev.anvil.cli.local.StatusCommand;
+import dev.anvil.cli.object.CopyCommand;
+import dev.anvil.cli.object.ListObjects;
+import dev.anvil.cli.object.MoveCommand;
 import dev.anvil.cli.object.ObjectCommands;
+import dev.anvil.cli.object.RemoveObjects;
+import dev.anvil.cli.object.ShareCommand;
+import dev.anvil.cli.object.SyncCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 
@@ -29,11 +35,18 @@ import picocli.CommandLine.HelpCommand;
             "First steps:",
             "  anvil up --detach",
             "  anvil bucket create photos",
-            "  anvil object put cat.jpg photos/cat.jpg",
+            "  anvil cp cat.jpg s3://photos/",
+            "  anvil ls photos",
             "",
             "Exit codes: 0 success, 1 failure, 2 invalid arguments."
         },
         subcommands = {
+            ListObjects.class,
+            CopyCommand.class,
+            MoveCommand.class,
+            SyncCommand.class,
+            RemoveObjects.class,
+            ShareCommand.class,
             StatusCommand.class,
             DownCommand.class,
             LogsCommand.class,

@@ -2,15 +2,20 @@ package dev.anvil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -19,7 +24,7 @@ class CommandLineTest {
     private final StringWriter err = new StringWriter();
 
     private int run(String... arguments) {
-        return AnvilCli.commandLine()
+        return AnvilCli.commandLine(arguments)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(arguments);
@@ -78,6 +83,49 @@ class CommandLineTest {
     void acceptsTheDocumentedOptions(String line) {
         CommandLine.ParseResult parsed = AnvilCli.commandLine().parseArgs(line.split(" "));
         assertThat(parsed.errors()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+                    ls --dta /tmp/x        | anvil ls: unknown option '--dta'. Did you mean --data?
+                    sync --delte           | anvil sync: unknown option '--delte'. Did you mean --delete?
+                    cp a b --rec           | anvil cp: unknown option '--rec'. Did you mean --recursive?
+                    ls --password=secret   | anvil ls: unknown option '--password'
+                    buckt list             | anvil: unknown command 'buckt'. Did you mean `anvil bucket`?
+                    object upload a b      | anvil object: unknown command 'upload'. Did you mean `anvil object put`?
+                    snyc a b               | anvil: unknown command 'snyc'. Did you mean `anvil sync`?
+                    upp                    | anvil: unknown command 'upp'. Did you mean `anvil up`?
+                    admin tenants destroy  | anvil admin tenants: unknown command 'destroy'
+                    """)
+    void mistypedWordGetsASuggestionInThreeLines(String line, String message) {
+        assertThat(run(line.split(" "))).isEqualTo(2);
+        assertThat(err.toString().lines()).hasSize(3).first().isEqualTo(message);
+    }
+
+    @Test
+    void commandThatIsCreatedAloneHasTheSameHelp() {
+        Deque<CommandLine> open = new ArrayDeque<>(List.of(AnvilCli.commandLine()));
+        while (!open.isEmpty()) {
+            CommandLine command = open.pop();
+            open.addAll(Set.copyOf(command.getSubcommands().values()));
+            String[] path = command.getCommandSpec().qualifiedName().split(" ", -1);
+            String[] names = Arrays.copyOfRange(path, 1, path.length);
+            CommandLine alone = AnvilCli.commandLine(names);
+            for (String name : names) {
+                alone = Objects.requireNonNull(alone.getSubcommands().get(name));
+            }
+            assertThat(alone.getHelp().parameterList() + alone.getHelp().optionList())
+                    .isEqualTo(command.getHelp().parameterList()
+                            + command.getHelp().optionList());
+            assertThat(alone.getSubcommands().keySet())
+                    .isEqualTo(command.getSubcommands().keySet());
+        }
+        assertThat(AnvilCli.commandLine("admin", "audit").getSubcommands()).containsOnlyKeys("admin");
+    }
+
+    @Test
+    void allCommandsOfTheTrainingRunSucceed(@TempDir Path folder) throws IOException {
+        assertThat(ClientTrainingRun.run(folder)).isTrue();
     }
 
     @Test

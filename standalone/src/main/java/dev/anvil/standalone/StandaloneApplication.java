@@ -1,10 +1,11 @@
 package dev.anvil.standalone;
 
 import dev.anvil.cli.AnvilCli;
-import dev.anvil.cli.ErrorMessageFormatter;
+import dev.anvil.cli.UsageErrorHandler;
+import dev.anvil.cli.output.ErrorMessageFormatter;
+import dev.anvil.cli.output.Output;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.process.ConsoleProcessCommand;
-import java.io.PrintWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -40,13 +41,12 @@ public final class StandaloneApplication {
     private static CommandLine commandLine() {
         CommandLine commands = new CommandLine(new StandaloneApplication());
         commands.setExecutionExceptionHandler((failure, failed, _) -> {
-            PrintWriter err = failed.getErr();
-            err.println("anvil " + failed.getCommandName() + ": " + ErrorMessageFormatter.of(failure));
-            err.flush();
+            Output.printFailure(failed, "anvil " + failed.getCommandName(), ErrorMessageFormatter.of(failure));
             return failure instanceof InvalidSettingException
                     ? CommandLine.ExitCode.USAGE
                     : CommandLine.ExitCode.SOFTWARE;
         });
+        commands.setParameterExceptionHandler(new UsageErrorHandler());
         commands.setUsageHelpAutoWidth(true);
         return commands;
     }

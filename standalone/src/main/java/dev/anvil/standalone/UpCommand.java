@@ -3,6 +3,7 @@ package dev.anvil.standalone;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InvokedCommandName;
+import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.standalone.service.AotContexts;
 import dev.anvil.standalone.setting.UpOptions;
@@ -64,6 +65,7 @@ final class UpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         UpSettings settings = readSettings(options, System.getenv());
+        create(settings.folder());
         return detach ? new DetachedStart(settings.folder(), arguments(), System.out).await() : run(settings);
     }
 
@@ -82,9 +84,20 @@ final class UpCommand implements Callable<Integer> {
         return UpSettings.read(options, environment);
     }
 
+    private static void create(DataFolder folder) {
+        try {
+            Files.createDirectories(folder.root());
+        } catch (IOException e) {
+            throw new ClientFailure(
+                    "cannot create the data folder " + folder + " (" + ErrorMessageFormatter.of(e)
+                            + "): give a folder that you can write to with --data DIR",
+                    e);
+        }
+    }
+
     static int run(UpSettings settings) throws IOException, InterruptedException {
         DataFolder folder = settings.folder();
-        Files.createDirectories(folder.root());
+        create(folder);
         try (InstanceLock _ =
                 InstanceLock.acquire(folder).orElseThrow(() -> alreadyRunning(folder, OptionalLong.empty()))) {
             // `anvil down` may run between a crash and the restart. It deletes the supervisor file before it checks the

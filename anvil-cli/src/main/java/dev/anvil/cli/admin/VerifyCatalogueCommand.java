@@ -71,15 +71,15 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
             }
             text.append(table.render());
         }
-        Table drives = new Table("DRIVE", "SHARDS", "ORPHANED", "RECENT ORPHANS", "SIZE", "BROKEN");
+        Table drives = new Table("DRIVE", "SHARDS", "ORPHANED", "SIZE OF ORPHANS", "RECENT ORPHANS", "BROKEN");
         verification
                 .drives()
                 .forEach(drive -> drives.row(
                         drive.driveId(),
                         drive.shards(),
                         drive.orphaned(),
-                        drive.recent(),
                         new HumanReadableBytes(drive.orphanedBytes()),
+                        drive.recent(),
                         drive.corrupt()));
         text.append(drives.render());
         verification

@@ -10,7 +10,9 @@ import dev.anvil.cli.history.RestoreCommand;
 import dev.anvil.cli.history.SnapshotCommands;
 import dev.anvil.cli.history.UndeleteBucketCommand;
 import dev.anvil.cli.output.Output;
+import dev.anvil.cli.output.PlainText;
 import dev.anvil.cli.output.Table;
+import dev.anvil.cli.output.TextStyle;
 import dev.anvil.client.BucketEntry;
 import dev.anvil.client.GatewayConnection;
 import java.util.List;
@@ -82,7 +84,7 @@ public final class BucketCommands {
             aliases = "list",
             description = "List the buckets of your tenant.",
             mixinStandardHelpOptions = true)
-    int list(
+    public static int list(
             @Mixin ConnectionOptions connection,
             @Mixin Output output,
             @Parameters(
@@ -97,7 +99,8 @@ public final class BucketCommands {
         }
         output.show(buckets, () -> {
             Table table = new Table("NAME", "REGION", "CREATED");
-            buckets.forEach(bucket -> table.row(bucket.name(), bucket.region(), bucket.created()));
+            buckets.forEach(bucket -> table.row(
+                    TextStyle.FOLDER.cell(bucket.name()), bucket.region(), PlainText.localTime(bucket.created())));
             return buckets.isEmpty() ? "no buckets; create one with `anvil bucket create NAME`" : table.render();
         });
         return 0;
@@ -106,8 +109,7 @@ public final class BucketCommands {
     @Command(
             name = "rm",
             aliases = "delete",
-            description =
-                    "Delete a bucket. It must be empty: `anvil object rm --recursive BUCKET` deletes its objects.",
+            description = "Delete a bucket. It must be empty: `anvil rm -r BUCKET` deletes its objects.",
             mixinStandardHelpOptions = true)
     int remove(
             @Mixin ConnectionOptions connection,

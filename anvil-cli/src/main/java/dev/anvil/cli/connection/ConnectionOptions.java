@@ -2,10 +2,14 @@ package dev.anvil.cli.connection;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.client.GatewayConnection;
+import io.grpc.Status;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options that select the server and the credentials. */
@@ -48,6 +52,40 @@ public final class ConnectionOptions {
         return settings().s3();
     }
 
+    public RequestSigner signer(String region) {
+        return settings().signer(region);
+    }
+
+    /**
+     * Returns the address for links: the port of S3 alone if it is known, because that is the one that gets published.
+     */
+    public URI linkEndpoint() {
+        return search().s3Endpoint(data, profile, endpoint)
+                .orElseGet(() -> settings().url());
+    }
+
+    /** Returns a better message than that of the failure if the command has used a port without gRPC. */
+    public static Optional<String> diagnose(CommandSpec command, Throwable failure) {
+        if (Status.fromThrowable(failure).getCode() != Status.Code.UNAVAILABLE) {
+            return Optional.empty();
+        }
+        return in(command)
+                .map(ConnectionOptions::settings)
+                .filter(ConnectionSettings::speaksOnlyHttp1)
+                .map(server ->
+                        server.url() + " serves only HTTP/1.1, like the port of S3 alone (9000). This command needs"
+                                + " the port of gRPC and S3, which is 50051 by default: --endpoint " + server.host()
+                                + ":50051");
+    }
+
+    private static Optional<ConnectionOptions> in(CommandSpec command) {
+        return command.userObject() instanceof ConnectionOptions options
+                ? Optional.of(options)
+                : command.mixins().values().stream()
+                        .flatMap(mixin -> in(mixin).stream())
+                        .findFirst();
+    }
+
     /** Returns the options that were given, for a suggested command that reaches the same server. */
     public List<String> arguments() {
         List<String> arguments = new ArrayList<>();
@@ -65,7 +103,10 @@ public final class ConnectionOptions {
     }
 
     private ConnectionSettings settings() {
-        return new ConnectionSettingsSearch(System.getenv(), DataFolder.defaultPath(System.getenv()))
-                .find(data, profile, endpoint, caFile);
+        return search().find(data, profile, endpoint, caFile);
+    }
+
+    private static ConnectionSettingsSearch search() {
+        return new ConnectionSettingsSearch(System.getenv(), DataFolder.defaultPath(System.getenv()));
     }
 }

@@ -4,7 +4,12 @@ import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.client.CaFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** A server and the credentials to use. */
@@ -17,6 +22,9 @@ record ConnectionSettings(
         String sessionToken,
         String region,
         Optional<CaFile> caFile) {
+    private static final int PROBE_TIMEOUT_MILLIS = 2_000;
+    private static final String HTTP_1 = "HTTP/1.";
+
     /** Parses an endpoint: {@code HOST:PORT}, or a URL with http or https. */
     static ConnectionSettings of(
             String endpoint,
@@ -57,13 +65,42 @@ record ConnectionSettings(
 
     /** The gateway answers requests of S3 on the same port. */
     S3Access s3() {
-        return new S3Access(
-                URI.create((tls ? "https://" : "http://") + host + ":" + port),
-                region,
-                clientId,
-                clientSecret,
-                sessionToken,
-                CaFile.context(caFile.orElse(null)));
+        return new S3Access(url(), region, clientId, clientSecret, sessionToken, CaFile.context(caFile.orElse(null)));
+    }
+
+    /** Returns the address of S3 on the same port. */
+    URI url() {
+        return URI.create((tls ? "https://" : "http://") + host + ":" + port);
+    }
+
+    RequestSigner signer(String bucketRegion) {
+        return new RequestSigner(bucketRegion, clientId, clientSecret, sessionToken);
+    }
+
+    /** Returns whether the server answers HTTP/1.1, but not HTTP/2, like the port of S3 alone. */
+    boolean speaksOnlyHttp1() {
+        if (tls) {
+            return false;
+        }
+        try {
+            String toHttp2 = answerTo("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
+            return toHttp2.equals(HTTP_1)
+                    || (toHttp2.isEmpty()
+                            && answerTo("GET /ready HTTP/1.0\r\n\r\n").equals(HTTP_1));
+        } catch (IOException _) {
+            // The caller reports that the server is unreachable.
+            return false;
+        }
+    }
+
+    /** Returns the first bytes of the answer. */
+    private String answerTo(String request) throws IOException {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(InetAddress.getAllByName(host)[0], port), PROBE_TIMEOUT_MILLIS);
+            socket.setSoTimeout(PROBE_TIMEOUT_MILLIS);
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readNBytes(HTTP_1.length()), StandardCharsets.US_ASCII);
+        }
     }
 
     @Override

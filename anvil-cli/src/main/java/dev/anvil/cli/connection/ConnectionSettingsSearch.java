@@ -6,6 +6,7 @@ import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.client.CaFile;
 import dev.anvil.client.ClientFailure;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -43,6 +44,15 @@ final class ConnectionSettingsSearch {
                                 .filter(file -> !file.isBlank())
                                 .map(Path::of))
                         .map(CaFile::new));
+    }
+
+    /** Returns the address of S3 alone, if it is known for the server that {@link #find} returns. */
+    Optional<URI> s3Endpoint(@Nullable Path data, @Nullable String profile, @Nullable String endpoint) {
+        return endpoint != null
+                ? Optional.empty()
+                : source(data, profile, null)
+                        .get(InstanceVariableNames.S3_ENDPOINT)
+                        .map(URI::create);
     }
 
     private EnvFile source(@Nullable Path data, @Nullable String profile, @Nullable String endpoint) {

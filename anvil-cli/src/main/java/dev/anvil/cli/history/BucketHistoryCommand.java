@@ -2,6 +2,7 @@ package dev.anvil.cli.history;
 
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.PlainText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.history.Branch;
 import dev.anvil.client.history.BucketChangeInfo;
@@ -97,7 +98,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
             table.row(
                     HistoryText.time(change.started()),
                     HistoryText.lowerCase(change.kind()),
-                    change.prefix().isEmpty() ? "-" : HistoryText.key(change.prefix()),
+                    change.prefix().isEmpty() ? "-" : PlainText.escaped(change.prefix()),
                     HistoryText.lowerCase(change.state()),
                     change.added(),
                     change.replaced(),
@@ -112,7 +113,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
             return "";
         }
         String undo = history.restoreCommand(ObjectSelection.wholeBucket(bucket), deletion.undoAt());
-        return "\nwarning: " + HistoryText.count(deletion.objects(), "object") + " were deleted or overwritten since "
+        return "\nwarning: " + PlainText.count(deletion.objects(), "object") + " were deleted or overwritten since "
                 + HistoryText.time(deletion.started()) + "\nto list them: " + undo + " --dry-run\nto undo this: "
                 + undo;
     }

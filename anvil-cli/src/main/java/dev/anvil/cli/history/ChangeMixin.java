@@ -1,5 +1,6 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.cli.output.PlainText;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectServiceClient;
@@ -45,7 +46,7 @@ final class ChangeMixin {
         return DifferenceListMixin.list(summary) + "dry run: " + subject
                 + (summary.objects() == 0
                         ? " would change nothing"
-                        : " would change " + HistoryText.count(summary.objects(), "object") + ": "
+                        : " would change " + PlainText.count(summary.objects(), "object") + ": "
                                 + HistoryText.totals(summary));
     }
 
@@ -55,9 +56,9 @@ final class ChangeMixin {
             return planned.await(started, change -> {
                 status.show(
                         change.isVisible()
-                                ? "visible; storing " + HistoryText.count(change.objects(), "object")
+                                ? "visible; storing " + PlainText.count(change.objects(), "object")
                                         + " (continues after Ctrl-C)"
-                                : "preparing: " + HistoryText.count(change.objects(), "object")
+                                : "preparing: " + PlainText.count(change.objects(), "object")
                                         + " (continues after Ctrl-C)");
                 return true;
             });

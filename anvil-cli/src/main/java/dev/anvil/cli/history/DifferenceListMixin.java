@@ -1,6 +1,7 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.PlainText;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ObjectEntry;
@@ -28,7 +29,7 @@ final class DifferenceListMixin {
     DifferencePages.Summary summarize(DifferencePages pages) {
         try (StatusLine status = new StatusLine()) {
             return pages.summarize(Math.max(0, limit), found -> {
-                status.show("comparing: " + HistoryText.count(found, "difference"));
+                status.show("comparing: " + PlainText.count(found, "difference"));
                 return true;
             });
         }
@@ -74,11 +75,11 @@ final class DifferenceListMixin {
             table.row(
                     HistoryText.lowerCase(difference.kind()) + (difference.conflict() ? ", CONFLICT" : ""),
                     new HumanReadableBytes(difference.size()),
-                    HistoryText.key(difference.key()));
+                    difference.key());
         }
         return table.render()
                 + (summary.omitted() == 0
                         ? ""
-                        : "and " + HistoryText.count(summary.omitted(), "more object") + ": increase --limit\n");
+                        : "and " + PlainText.count(summary.omitted(), "more object") + ": increase --limit\n");
     }
 }

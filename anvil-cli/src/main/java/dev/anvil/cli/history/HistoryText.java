@@ -28,10 +28,6 @@ final class HistoryText {
         };
     }
 
-    static String count(long number, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
-    }
-
     static String totals(BucketChangeInfo change) {
         return totals(change.added(), change.replaced(), change.deleted(), change.bytes());
     }
@@ -53,12 +49,5 @@ final class HistoryText {
 
     static String lowerCase(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
-    }
-
-    /** Other clients choose the keys, and control characters in them could hide lines of a review in a terminal. */
-    static String key(String key) {
-        StringBuilder text = new StringBuilder();
-        key.chars().forEach(c -> text.append(Character.isISOControl(c) ? String.format("\\x%02x", c) : (char) c));
-        return text.toString();
     }
 }

@@ -1,6 +1,7 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.cli.argument.BucketNameConverter;
+import dev.anvil.cli.output.PlainText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.Branch;
 import dev.anvil.client.history.BucketChangeInfo;
@@ -57,7 +58,7 @@ public final class MergeCommand implements Callable<Integer> {
             var _ = history.show(summary, () -> ChangeMixin.previewText(summary, "merging " + subject));
             if (summary.conflicts() > 0 && !overwrite) {
                 throw new ClientFailure("the merge would be refused because of "
-                        + HistoryText.count(summary.conflicts(), "conflict") + ". " + advice(target));
+                        + PlainText.count(summary.conflicts(), "conflict") + ". " + advice(target));
             }
             return 0;
         }
@@ -66,7 +67,7 @@ public final class MergeCommand implements Callable<Integer> {
             var _ = history.show(
                     new ChangeMixin.Report(target, merged, null),
                     () -> merged.conflicts().stream()
-                            .map(key -> "conflict: " + HistoryText.key(key))
+                            .map(key -> "conflict: " + PlainText.escaped(key))
                             .collect(Collectors.joining("\n")));
             throw new ClientFailure(
                     name + " was not merged because of conflicts; --dry-run lists all of them. " + advice(target));

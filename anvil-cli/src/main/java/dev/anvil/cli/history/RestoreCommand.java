@@ -4,6 +4,7 @@ import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.argument.PointInTimeArgument;
 import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.PlainText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.history.BucketChangeInfo;
@@ -109,7 +110,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 ChangeMixin.run(server.history().restoreInto(objects, to.toString(), target), target);
         return history.show(
                 new ChangeMixin.Report(target, restored, null),
-                () -> "created bucket " + target + " with " + HistoryText.count(restored.added(), "object") + " ("
+                () -> "created bucket " + target + " with " + PlainText.count(restored.added(), "object") + " ("
                         + new HumanReadableBytes(restored.bytes()) + ") from " + objects + " as of "
                         + HistoryText.point(to));
     }

@@ -3,6 +3,7 @@ package dev.anvil.cli.history;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.PointInTimeArgument;
 import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.PlainText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.BucketChangeInfo;
@@ -76,7 +77,7 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
         }
         return history.show(
                 new ChangeMixin.Report(name, undeleted, null),
-                () -> "brought back bucket " + name + " with " + HistoryText.count(undeleted.added(), "object") + " ("
+                () -> "brought back bucket " + name + " with " + PlainText.count(undeleted.added(), "object") + " ("
                         + new HumanReadableBytes(undeleted.bytes()) + ")");
     }
 }

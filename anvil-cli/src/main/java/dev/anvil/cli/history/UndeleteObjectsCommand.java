@@ -3,6 +3,7 @@ package dev.anvil.cli.history;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.argument.PointInTimeArgument;
 import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.PlainText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.DifferencePages;
@@ -81,7 +82,7 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
         String undo = history.restoreCommand(objects, undeleted.undoAt());
         return history.show(
                 new ChangeMixin.Report(objects.bucket(), undeleted, undo),
-                () -> "brought back " + (recursive ? HistoryText.count(undeleted.added(), "object") + " in " : "")
+                () -> "brought back " + (recursive ? PlainText.count(undeleted.added(), "object") + " in " : "")
                         + objects + " (" + new HumanReadableBytes(undeleted.bytes()) + ")\nto undo this: " + undo);
     }
 

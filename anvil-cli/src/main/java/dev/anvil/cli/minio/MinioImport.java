@@ -1,5 +1,6 @@
 package dev.anvil.cli.minio;
 
+import dev.anvil.cli.connection.RequestSigner;
 import dev.anvil.cli.connection.S3Access;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;

@@ -1,5 +1,6 @@
 package dev.anvil.cli.minio;
 
+import dev.anvil.cli.connection.RequestSigner;
 import dev.anvil.client.XmlResponseElement;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

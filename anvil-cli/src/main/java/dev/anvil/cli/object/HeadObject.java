@@ -25,17 +25,23 @@ final class HeadObject implements Callable<Integer> {
             description = "The object to show.")
     private ObjectReference object = new ObjectReference("", "");
 
+    @Mixin
+    private final VersionOption version = new VersionOption();
+
     @Override
     public Integer call() {
         ObjectEntry entry;
         try (GatewayConnection server = connection.open()) {
-            entry = server.objects().head(object.bucket(), object.key());
+            entry = new ObjectFinder(server.objects())
+                    .find(TransferLocation.Remote.of(object), version.id())
+                    .entry();
         }
         output.show(entry, () -> {
             Table table = new Table("key", entry.key())
                     .row("size", entry.size())
                     .row("type", entry.contentType())
                     .row("etag", entry.etag())
+                    .row("version", entry.versionId())
                     .row("modified", entry.lastModified());
             entry.metadata().forEach((name, value) -> table.row("meta " + name, value));
             return table.render();

@@ -8,12 +8,15 @@ import picocli.CommandLine.Command;
 @Command(
         name = "object",
         aliases = "objects",
-        description = "Upload, download, copy, list, delete and undelete objects.",
+        description = "All commands for objects, also head, undelete and purge.",
         mixinStandardHelpOptions = true,
         subcommands = {
             PutObject.class,
             GetObject.class,
-            CopyObject.class,
+            CopyCommand.class,
+            MoveCommand.class,
+            SyncCommand.class,
+            ShareCommand.class,
             ListObjects.class,
             HeadObject.class,
             RemoveObjects.class,

@@ -1,6 +1,6 @@
 package dev.anvil.cli.object;
 
-import dev.anvil.cli.argument.ObjectReference;
+import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.cli.output.ProgressBar;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectServiceClient;
@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,16 +31,16 @@ final class ParallelUpload {
     private static final int CHUNK_BYTES = 256 << 10;
 
     private final ObjectServiceClient objects;
-    private final ObjectReference target;
-    private final Path source;
+    private final TransferLocation.Remote target;
+    private final TransferItem.LocalFile source;
     private final UploadPlan plan;
     private final int parallelism;
     private final ProgressBar progress;
 
     ParallelUpload(
             ObjectServiceClient objects,
-            ObjectReference target,
-            Path source,
+            TransferLocation.Remote target,
+            TransferItem.LocalFile source,
             UploadPlan plan,
             int parallelism,
             ProgressBar progress) {
@@ -69,14 +68,14 @@ final class ParallelUpload {
     String run(String uploadId, Map<Integer, UploadedPartSummary> uploadedParts)
             throws IOException, InterruptedException {
         List<UploadedPartSummary> completed = new ArrayList<>();
-        try (FileChannel file = FileChannel.open(source, StandardOpenOption.READ);
+        try (FileChannel file = FileChannel.open(source.path(), StandardOpenOption.READ);
                 ExecutorService executor = Executors.newFixedThreadPool(parallelism)) {
             List<Future<UploadedPartSummary>> parts = new ArrayList<>();
             for (int part = 1; part <= plan.parts(); part++) {
                 int number = part;
                 UploadedPartSummary uploaded = uploadedParts.get(number);
                 if (uploaded != null && uploaded.size() == plan.length(number)) {
-                    reportProgress(uploaded.size());
+                    progress.resume(uploaded.size());
                     parts.add(CompletableFuture.completedFuture(uploaded));
                 } else {
                     parts.add(executor.submit(() -> put(file, uploadId, number)));
@@ -91,7 +90,8 @@ final class ParallelUpload {
                 throw interrupted(e.getCause() == null ? e : e.getCause());
             }
         }
-        return objects.completeUpload(target.bucket(), target.key(), uploadId, completed);
+        source.requireUnchanged();
+        return ThrottledCalls.call(() -> objects.completeUpload(target.bucket(), target.key(), uploadId, completed));
     }
 
     private UploadedPartSummary put(FileChannel file, String uploadId, int number)
@@ -101,13 +101,14 @@ final class ParallelUpload {
             try (InputStream body = new Section(file, plan.offset(number), plan.length(number))) {
                 LongConsumer sent = bytes -> {
                     attemptBytes.addAndGet(bytes);
-                    reportProgress(bytes);
+                    progress.accept(bytes);
                 };
                 return objects.putPart(
                         target.bucket(), target.key(), uploadId, number, body, plan.length(number), sent);
             } catch (StatusRuntimeException e) {
-                reportProgress(-attemptBytes.get());
-                if (attempt == MAX_ATTEMPTS || e.getStatus().getCode() != Status.Code.UNAVAILABLE) {
+                progress.accept(-attemptBytes.get());
+                boolean temporary = e.getStatus().getCode() == Status.Code.UNAVAILABLE || ThrottledCalls.isThrottled(e);
+                if (attempt == MAX_ATTEMPTS || !temporary) {
                     throw e;
                 }
                 Thread.sleep(500L << attempt);
@@ -115,15 +116,10 @@ final class ParallelUpload {
         }
     }
 
-    private void reportProgress(long bytes) {
-        synchronized (progress) {
-            progress.accept(bytes);
-        }
-    }
-
     private static ClientFailure interrupted(Throwable cause) {
         return new ClientFailure(
-                "the upload was interrupted (" + cause.getMessage() + "); run the same command again to continue",
+                "the upload was interrupted (" + ErrorMessageFormatter.of(cause)
+                        + "); run the same command again to continue",
                 cause);
     }
 

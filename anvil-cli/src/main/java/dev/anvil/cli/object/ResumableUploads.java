@@ -1,6 +1,5 @@
 package dev.anvil.cli.object;
 
-import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.instance.EnvFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +29,7 @@ final class ResumableUploads {
     }
 
     /** Returns the entry for the upload of a file to a target. */
-    Path entry(String server, ObjectReference target, Path source, UploadPlan plan) throws IOException {
+    Path entry(String server, TransferLocation.Remote target, Path source, UploadPlan plan) throws IOException {
         FileTime modified = Files.getLastModifiedTime(source);
         String identity = server + "\n" + target + "\n" + source.toRealPath() + "\n" + plan + "\n" + modified;
         return folder.resolve(UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)) + ".env");

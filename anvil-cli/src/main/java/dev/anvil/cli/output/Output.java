@@ -4,6 +4,7 @@ import dev.anvil.client.Json;
 import java.io.PrintWriter;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -18,15 +19,38 @@ public final class Output {
 
     /** Prints the result as JSON or as text. */
     public void show(@Nullable Object result, Supplier<String> text) {
-        PrintWriter out = writer();
+        PrintWriter out = commandLine().getOut();
         out.println(json ? Json.of(result) : text.get().stripTrailing());
         out.flush();
     }
 
-    private PrintWriter writer() {
+    /** Prints a line before the result. With {@code --json} it goes to standard error. */
+    public void line(String text) {
+        PrintWriter writer = json ? commandLine().getErr() : commandLine().getOut();
+        writer.println(PlainText.escaped(text));
+        writer.flush();
+    }
+
+    /** Prints a remark to standard error, so that it is not part of the result. */
+    public void remark(String text) {
+        commandLine().getErr().println(TextStyle.FAINT.on(StandardStream.ERR, PlainText.escaped(text)));
+        commandLine().getErr().flush();
+    }
+
+    /** Reports a failure after which the command continues. */
+    public void failure(String message) {
+        printFailure(commandLine(), "anvil", PlainText.escaped(message));
+    }
+
+    public static void printFailure(CommandLine command, String name, String message) {
+        command.getErr().println(TextStyle.BAD.on(StandardStream.ERR, name + ":") + " " + message);
+        command.getErr().flush();
+    }
+
+    private CommandLine commandLine() {
         if (spec == null) {
             throw new IllegalStateException("only available on a command line");
         }
-        return spec.commandLine().getOut();
+        return spec.commandLine();
     }
 }

@@ -1,19 +1,13 @@
 package dev.anvil.cli.output;
 
-import java.io.Console;
-import java.util.Optional;
-
 /** A line of a terminal that shows what a command is waiting for. Prints nothing if the output is not a terminal. */
 public final class StatusLine implements AutoCloseable {
-    private final boolean visible = isTerminal();
+    private final boolean visible = StandardStream.ERR.isInteractive();
 
-    static boolean isTerminal() {
-        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
-    }
-
+    /** The terminal cuts long text off, because a wrapped line cannot be redrawn. */
     public void show(String text) {
         if (visible) {
-            System.err.print("\r" + text + "\u001b[K");
+            System.err.print("\r\u001b[K\u001b[?7l" + text + "\u001b[?7h");
             System.err.flush();
         }
     }

@@ -92,6 +92,16 @@ final class AuthorizingBucketLookup {
         return bucket;
     }
 
+    Bucket authorizeVersions(ApiCaller caller, String bucketName, String prefix) {
+        Bucket bucket = findToRead(caller, bucketName, present -> HistoryAccess.toListPast(present, prefix));
+        caller.require(
+                authorizer,
+                RequiredPermission.of(AppPolicyAction.OBJECT_LIST, "s3:ListBucketVersions"),
+                new Resource.OfPrefix(bucket, prefix));
+        requireLocalRegion(bucket);
+        return bucket;
+    }
+
     /** Allows callers that can list the prefix or read objects with it. */
     Bucket authorizeView(ApiCaller caller, String bucketName, String prefix, ObjectKey key) {
         Bucket bucket = find(bucketName);

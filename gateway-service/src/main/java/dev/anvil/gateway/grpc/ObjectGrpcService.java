@@ -11,6 +11,8 @@ import dev.anvil.api.v1.DeleteObjectResponse;
 import dev.anvil.api.v1.GetObjectRequest;
 import dev.anvil.api.v1.GetObjectResponse;
 import dev.anvil.api.v1.HeadObjectRequest;
+import dev.anvil.api.v1.ListObjectVersionsRequest;
+import dev.anvil.api.v1.ListObjectVersionsResponse;
 import dev.anvil.api.v1.ListObjectsRequest;
 import dev.anvil.api.v1.ListObjectsResponse;
 import dev.anvil.api.v1.ListPartsRequest;
@@ -26,6 +28,8 @@ import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.catalogue.listing.ObjectPage;
+import dev.anvil.catalogue.listing.VersionPage;
+import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.auth.AppPolicyAction;
@@ -88,11 +92,12 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
                     request.getBucketName(),
                     request.getObjectKey(),
                     request.hasVersionId());
-            return ObjectInfoProtoConverter.of(lookup.find(
+            ObjectInfo info = ObjectInfoProtoConverter.of(lookup.find(
                     target.bucket(),
                     target.key(),
                     request.hasVersionId() ? VersionParameter.parse(request.getVersionId()) : null,
                     null));
+            return info.toBuilder().setRegion(target.bucket().region().value()).build();
         });
     }
 
@@ -108,12 +113,13 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
             DeletionRequest deletion = new DeletionRequest(
                     target.key(),
                     request.hasVersionId() ? VersionParameter.parse(request.getVersionId()) : null,
-                    Preconditions.NONE);
+                    Preconditions.onTag(request.hasIfMatch() ? request.getIfMatch() : null, null));
             DeletionSucceeded deleted = retry.call(target.bucket(), bucket -> objects.delete(bucket.id(), deletion));
             return DeleteObjectResponse.newBuilder()
                     .setVersionId(
                             deleted.version() == null ? "" : deleted.version().value())
                     .setDeleteMarker(deleted.deleteMarker())
+                    .setExisted(deleted.existed())
                     .build();
         });
     }
@@ -165,6 +171,28 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
                     bucket,
                     current -> objects.list(
                             new ListQuery(current.id(), request.getPrefix(), request.getDelimiter(), after, limit)));
+            return ObjectInfoProtoConverter.of(page);
+        });
+    }
+
+    @Override
+    public void listObjectVersions(
+            ListObjectVersionsRequest request, StreamObserver<ListObjectVersionsResponse> observer) {
+        GrpcResponses.respond(observer, () -> {
+            Bucket bucket =
+                    buckets.authorizeVersions(ApiCaller.current(), request.getBucketName(), request.getPrefix());
+            if (!request.getVersionMarker().isEmpty()) {
+                VersionParameter.parse(request.getVersionMarker());
+            }
+            VersionPage page = retry.call(
+                    bucket,
+                    current -> objects.listVersions(new VersionQuery(
+                            current.id(),
+                            request.getPrefix(),
+                            request.getDelimiter(),
+                            request.getKeyMarker(),
+                            request.getVersionMarker(),
+                            ObjectCatalogue.MAX_PAGE)));
             return ObjectInfoProtoConverter.of(page);
         });
     }

@@ -1,7 +1,9 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.api.v1.ListObjectVersionsResponse;
 import dev.anvil.api.v1.ListObjectsResponse;
 import dev.anvil.api.v1.ObjectInfo;
+import dev.anvil.api.v1.ObjectVersionSummary;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.ObjectHeader;
@@ -9,6 +11,7 @@ import dev.anvil.catalogue.listing.CommonPrefix;
 import dev.anvil.catalogue.listing.ListEntry;
 import dev.anvil.catalogue.listing.ObjectPage;
 import dev.anvil.catalogue.listing.ObjectSummary;
+import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.gateway.s3.header.PageTokenCodec;
 
 /** Converts objects to messages of the public API. */
@@ -39,6 +42,25 @@ final class ObjectInfoProtoConverter {
         }
         if (page.more()) {
             response.setNextPageToken(PageTokenCodec.encode(page.nextAfter()));
+        }
+        return response.build();
+    }
+
+    static ListObjectVersionsResponse of(VersionPage page) {
+        var response = ListObjectVersionsResponse.newBuilder()
+                .setMore(page.more())
+                .setNextKeyMarker(page.nextKeyMarker())
+                .setNextVersionMarker(page.nextVersionMarker());
+        for (ListEntry entry : page.entries()) {
+            switch (entry) {
+                case ObjectSummary version ->
+                    response.addVersions(ObjectVersionSummary.newBuilder()
+                            .setObject(message(version))
+                            .setVersionId(version.version().value())
+                            .setLatest(version.latest())
+                            .setDeleteMarker(version.deleteMarker()));
+                case CommonPrefix common -> response.addCommonPrefixes(common.prefix());
+            }
         }
         return response.build();
     }

@@ -4,9 +4,16 @@ import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.util.Map;
 
-/** An object in a listing, or the properties of a single object. */
+/** An object in a listing, or the properties of a single object. Listings leave the components after the time empty. */
 public record ObjectEntry(
-        String key, long size, String etag, Instant lastModified, String contentType, Map<String, String> metadata) {
+        String key,
+        long size,
+        String etag,
+        Instant lastModified,
+        String contentType,
+        Map<String, String> metadata,
+        String versionId,
+        String region) {
     static ObjectEntry of(dev.anvil.api.v1.ObjectSummary summary) {
         return new ObjectEntry(
                 summary.getKey(),
@@ -14,7 +21,9 @@ public record ObjectEntry(
                 summary.getEtag(),
                 instant(summary.getLastModified()),
                 "",
-                Map.of());
+                Map.of(),
+                "",
+                "");
     }
 
     static ObjectEntry of(dev.anvil.api.v1.ObjectInfo info) {
@@ -24,7 +33,9 @@ public record ObjectEntry(
                 info.getEtag(),
                 instant(info.getLastModified()),
                 info.getContentType(),
-                Map.copyOf(info.getUserMetadataMap()));
+                Map.copyOf(info.getUserMetadataMap()),
+                info.getVersionId(),
+                info.getRegion());
     }
 
     static Instant instant(Timestamp time) {

@@ -8,6 +8,8 @@ import dev.anvil.api.v1.DeleteObjectRequest;
 import dev.anvil.api.v1.GetObjectRequest;
 import dev.anvil.api.v1.GetObjectResponse;
 import dev.anvil.api.v1.HeadObjectRequest;
+import dev.anvil.api.v1.ListObjectVersionsRequest;
+import dev.anvil.api.v1.ListObjectVersionsResponse;
 import dev.anvil.api.v1.ListObjectsRequest;
 import dev.anvil.api.v1.ListObjectsResponse;
 import dev.anvil.api.v1.ListPartsRequest;
@@ -21,6 +23,7 @@ import dev.anvil.api.v1.Range;
 import dev.anvil.api.v1.UploadedPart;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.BlockingClientCall;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +35,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
-/** Calls for objects. Data is transferred in chunks, with flow control. */
+/**
+ * Calls for objects. Data is transferred in chunks, with flow control. An empty version id means the current version.
+ */
 public final class ObjectServiceClient {
     private static final long DEADLINE_SECONDS = 60;
     private static final int CHUNK_BYTES = 256 << 10;
@@ -129,14 +134,17 @@ public final class ObjectServiceClient {
     }
 
     /** Copies an object on the server and returns its entity tag. */
-    public String copy(String sourceBucket, String sourceKey, String bucket, String key) {
+    public String copy(String sourceBucket, String sourceKey, String sourceVersionId, String bucket, String key) {
+        CopyObjectRequest.Builder request = CopyObjectRequest.newBuilder()
+                .setSourceBucket(sourceBucket)
+                .setSourceKey(sourceKey)
+                .setBucketName(bucket)
+                .setObjectKey(key);
+        if (!sourceVersionId.isEmpty()) {
+            request.setSourceVersionId(sourceVersionId);
+        }
         return stub.withDeadlineAfter(COMPLETION_DEADLINE_SECONDS, TimeUnit.SECONDS)
-                .copyObject(CopyObjectRequest.newBuilder()
-                        .setSourceBucket(sourceBucket)
-                        .setSourceKey(sourceKey)
-                        .setBucketName(bucket)
-                        .setObjectKey(key)
-                        .build())
+                .copyObject(request.build())
                 .getEtag();
     }
 
@@ -172,10 +180,14 @@ public final class ObjectServiceClient {
     }
 
     /** Downloads from an offset on, to resume an interrupted download. */
-    public ObjectEntry get(String bucket, String key, long offset, OutputStream target, LongConsumer progress)
+    public ObjectEntry get(
+            String bucket, String key, String versionId, long offset, OutputStream target, LongConsumer progress)
             throws IOException, InterruptedException {
         GetObjectRequest.Builder request =
                 GetObjectRequest.newBuilder().setBucketName(bucket).setObjectKey(key);
+        if (!versionId.isEmpty()) {
+            request.setVersionId(versionId);
+        }
         if (offset > 0) {
             request.setRange(Range.newBuilder().setOffset(offset));
         }
@@ -207,20 +219,57 @@ public final class ObjectServiceClient {
         return entry;
     }
 
-    public ObjectEntry head(String bucket, String key) {
-        return ObjectEntry.of(withDeadline()
-                .headObject(HeadObjectRequest.newBuilder()
-                        .setBucketName(bucket)
-                        .setObjectKey(key)
-                        .build()));
+    public ObjectEntry head(String bucket, String key, String versionId) {
+        HeadObjectRequest.Builder request =
+                HeadObjectRequest.newBuilder().setBucketName(bucket).setObjectKey(key);
+        if (!versionId.isEmpty()) {
+            request.setVersionId(versionId);
+        }
+        return ObjectEntry.of(withDeadline().headObject(request.build()));
     }
 
-    public void delete(String bucket, String key) {
-        var _ = withDeadline()
-                .deleteObject(DeleteObjectRequest.newBuilder()
+    /**
+     * Deletes the object only if it has this entity tag, or any if that is "*". Returns whether it was deleted.
+     */
+    public boolean deleteIfMatch(String bucket, String key, String etag) {
+        try {
+            return delete(DeleteObjectRequest.newBuilder().setIfMatch(etag), bucket, key);
+        } catch (StatusRuntimeException e) {
+            if (RefusalTrailer.reasonOf(e).equals("PRECONDITION_FAILED")) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Deletes a version or a delete marker permanently. Returns whether it existed. */
+    public boolean deleteVersion(String bucket, String key, String versionId) {
+        return delete(DeleteObjectRequest.newBuilder().setVersionId(versionId), bucket, key);
+    }
+
+    private boolean delete(DeleteObjectRequest.Builder request, String bucket, String key) {
+        return withDeadline()
+                .deleteObject(request.setBucketName(bucket).setObjectKey(key).build())
+                .getExisted();
+    }
+
+    /** The markers are those of the previous page, or empty. */
+    public ObjectVersionEntryPage versions(
+            String bucket, String prefix, String delimiter, String keyMarker, String versionMarker) {
+        ListObjectVersionsResponse page = withDeadline()
+                .listObjectVersions(ListObjectVersionsRequest.newBuilder()
                         .setBucketName(bucket)
-                        .setObjectKey(key)
+                        .setPrefix(prefix)
+                        .setDelimiter(delimiter)
+                        .setKeyMarker(keyMarker)
+                        .setVersionMarker(versionMarker)
                         .build());
+        return new ObjectVersionEntryPage(
+                page.getVersionsList().stream().map(ObjectVersionEntry::of).toList(),
+                List.copyOf(page.getCommonPrefixesList()),
+                page.getMore(),
+                page.getNextKeyMarker(),
+                page.getNextVersionMarker());
     }
 
     public ObjectEntryPage list(String bucket, String prefix, String delimiter, String token) {

@@ -12,7 +12,13 @@ public final class RefusalTrailer {
 
     /** Returns whether object lock or a locked snapshot has refused the call. No further permission would help then. */
     public static boolean isLocked(StatusRuntimeException failure) {
+        return reasonOf(failure).equals("OBJECT_LOCKED");
+    }
+
+    /** Returns the reason, such as {@code NO_SUCH_KEY}, or an empty text. */
+    public static String reasonOf(StatusRuntimeException failure) {
         Metadata trailers = failure.getTrailers();
-        return trailers != null && "OBJECT_LOCKED".equals(trailers.get(REASON));
+        String reason = trailers == null ? null : trailers.get(REASON);
+        return reason == null ? "" : reason;
     }
 }

@@ -94,7 +94,10 @@ public final class Apps {
             throw RefusalReason.ALREADY_EXISTS.failure(
                     (newApp.root() ? "a root user of tenant '" + newApp.tenant() + "', " : "")
                             + "an app or user '" + newApp.name() + "' of tenant '" + newApp.tenant()
-                            + "' or with the client id " + clientId + " exists already",
+                            + "'"
+                            + newApp.clientId()
+                                    .map(id -> " or with the client id " + id)
+                                    .orElse("") + " exists already",
                     e);
         } catch (DataIntegrityViolationException e) {
             throw RefusalReason.NOT_FOUND.failure("tenant '" + newApp.tenant() + "' was deleted in the meantime", e);

@@ -63,7 +63,7 @@ public record ReadyMessage(
 
                 Try in another terminal:
                   %s bucket create first --data %s
-                  echo hello | %s object put - first/hello --data %s
+                  echo hello | %s cp - s3://first/hello --data %s
                   (set -a; . %s; aws --endpoint-url $ANVIL_S3_ENDPOINT s3 ls s3://first)
 
                 """,

@@ -217,18 +217,20 @@ public record UpSettings(
                 SourcedValue.of("--cluster", options.cluster, environment, "CLUSTER_LISTEN_ADDR", "QUIC_BIND_ADDR");
         QuicMultiaddr requested = listen.map(setting -> QuicMultiaddr.parse(setting.name(), setting.value()))
                 .orElse(QuicMultiaddr.of("ip4", "127.0.0.1", 7_443));
+        QuicMultiaddr actual = network.filter(_ -> requested.isLoopback())
+                .map(address -> address.listen(requested.port()))
+                .orElse(requested);
         return new ClusterDiscoverySettings(
-                network.filter(_ -> requested.isLoopback())
-                        .map(address -> address.listen(requested.port()))
-                        .orElse(requested),
+                actual,
                 // Other nodes remember the port.
                 listen.isPresent() || network.isPresent(),
                 SourcedValue.of(environment, "ANVIL_STORAGE_PORT").map(setting -> setting.number(0, 65_535)),
                 initialise,
                 addresses(SourcedValue.of(environment, "BOOTSTRAP_ADDRS")),
+                // A node that other machines cannot reach would only find unrelated instances.
                 SourcedValue.of(environment, "ENABLE_MDNS")
                         .map(SourcedValue::isTrue)
-                        .orElse(true),
+                        .orElse(!actual.isLoopback()),
                 addresses(SourcedValue.of(environment, "PUBLIC_CLUSTER_ADDRS", "PUBLIC_ADDRS")),
                 SourcedValue.of(environment, "PUBLIC_API_ADDR", "PUBLIC_GRPC_ADDR")
                         .map(setting ->

@@ -49,7 +49,7 @@ class UpSettingsTest {
         assertThat(settings.cluster().listen()).hasToString("/ip4/127.0.0.1/udp/7443/quic-v1");
         assertThat(settings.drives()).isEqualTo(6);
         assertThat(settings.databases()).isEmpty();
-        assertThat(settings.cluster().mdns()).isTrue();
+        assertThat(settings.cluster().mdns()).isFalse();
         assertThat(settings.cluster().initialise()).isFalse();
     }
 

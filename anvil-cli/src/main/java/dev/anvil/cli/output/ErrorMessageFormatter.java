@@ -1,9 +1,10 @@
-package dev.anvil.cli;
+package dev.anvil.cli.output;
 
 import dev.anvil.client.RefusalTrailer;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ public final class ErrorMessageFormatter {
             case StatusRuntimeException grpc -> ofStatus(grpc.getStatus());
             case NoSuchFileException missing -> "file not found: " + missing.getFile();
             case AccessDeniedException denied -> "permission denied: " + denied.getFile();
+            case FileAlreadyExistsException taken -> "a file is in the way: " + taken.getFile();
             case FileSystemException file -> String.valueOf(file.getMessage());
             case InterruptedException _ -> "interrupted";
             default -> messageOrClassName(failure);

@@ -1,4 +1,4 @@
-package dev.anvil.cli;
+package dev.anvil.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

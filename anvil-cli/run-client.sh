@@ -1,0 +1,36 @@
+# shellcheck shell=sh
+# Runs a client command. Included by the script anvil of the repository and by that of releases.
+
+# exec_client JAVA OPTIONS_FILE JAR CACHE_FOLDER ARGUMENT...
+# With an AOT cache of the JVM a command needs a fraction of the time. The first command creates it in the background. A cache
+# is only valid for the same JVM and jars, so the caller chooses another folder or deletes this one if they change.
+exec_client() {
+    java=$1 options=$2 jar=$3 aot=$4
+    shift 4
+    # Java decodes arguments and the names of files by the locale, which is ASCII in cron jobs and containers.
+    case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac
+    set -- -jar "$jar" "$@"
+    if [ -e "$aot/client.aot" ]; then
+        set -- -XX:AOTCache="$aot/client.aot" -Xlog:aot=off -Xlog:cds=off "$@"
+    elif [ ! -e "$aot/failed" ]; then
+        (train_client &) >/dev/null 2>&1 </dev/null
+    fi
+    # shellcheck disable=SC2086  # ANVIL_JAVA_OPTS is a list of options.
+    exec "$java" "@$options" ${ANVIL_JAVA_OPTS:-} "$@"
+}
+
+train_client() {
+    mkdir -p "$aot"
+    exec 9>"$aot/lock"
+    flock -n 9 && [ ! -e "$aot/client.aot" ] || exit 0
+    rm -rf "$aot/new"
+    mkdir "$aot/new"
+    if nice "$java" "@$options" -XX:AOTCacheOutput="$aot/new/client.aot" -cp "$jar" dev.anvil.cli.ClientTrainingRun "$aot/new/data" \
+        >"$aot/training-run.log" 2>&1; then
+        mv "$aot/new/client.aot" "$aot/"
+    elif [ $? -lt 128 ]; then
+        # Only a run that a signal has ended is repeated.
+        : >"$aot/failed"
+    fi
+    rm -rf "$aot/new"
+}

@@ -1,0 +1,120 @@
+package dev.anvil.cli;
+
+import dev.anvil.cli.output.Output;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/** Reports invalid arguments in a few lines, with the option or command that was probably meant. */
+public final class UsageErrorHandler implements IParameterExceptionHandler {
+    /** Commands that the script {@code anvil} passes to other programs. */
+    private static final List<String> OTHER_PROGRAMS = List.of("up", "join", "bench");
+
+    /** Words of other tools, and ours in the order of preference. */
+    private static final Map<String, List<String>> SYNONYMS = Map.ofEntries(
+            Map.entry("upload", List.of("put", "cp")),
+            Map.entry("download", List.of("get", "cp")),
+            Map.entry("put", List.of("cp")),
+            Map.entry("get", List.of("cp", "show")),
+            Map.entry("cat", List.of("cp")),
+            Map.entry("stat", List.of("head", "status")),
+            Map.entry("info", List.of("head", "show", "status")),
+            Map.entry("mirror", List.of("sync")),
+            Map.entry("presign", List.of("share")),
+            Map.entry("rename", List.of("mv")),
+            Map.entry("remove", List.of("rm", "delete")),
+            Map.entry("rm", List.of("delete")),
+            Map.entry("ls", List.of("list")),
+            Map.entry("add", List.of("create")),
+            Map.entry("mb", List.of("bucket")),
+            Map.entry("start", List.of("up")),
+            Map.entry("stop", List.of("down")));
+
+    @Override
+    public int handleParseException(ParameterException failure, String[] arguments) {
+        CommandLine command = failure.getCommandLine();
+        String name = command.getCommandSpec().qualifiedName();
+        // A mistyped option also causes other errors, such as a missing parameter.
+        Output.printFailure(
+                command,
+                name,
+                unknownWord(command.getCommandSpec(), command.getUnmatchedArguments())
+                        .orElse(String.valueOf(failure.getMessage())));
+        command.getCommandSpec().usageMessage().abbreviateSynopsis(true).synopsisSubcommandLabel("COMMAND");
+        command.getErr().println("Usage: " + command.getHelp().synopsis(0).strip());
+        command.getErr().println("See `" + name + " --help`.");
+        command.getErr().flush();
+        return CommandLine.ExitCode.USAGE;
+    }
+
+    private static Optional<String> unknownWord(CommandSpec command, List<String> unmatched) {
+        if (unmatched.isEmpty()) {
+            return Optional.empty();
+        }
+        String word = unmatched.getFirst();
+        if (word.startsWith("-")) {
+            // The value may be a secret.
+            String option = word.split("=", 2)[0];
+            return Optional.of("unknown option '" + option + "'"
+                    + question(closest(option, command.optionsMap().keySet())));
+        }
+        if (command.subcommands().isEmpty()) {
+            return Optional.of("unexpected argument '" + word + "'");
+        }
+        Set<String> names = new LinkedHashSet<>(command.subcommands().keySet());
+        if (command.parent() == null) {
+            names.addAll(OTHER_PROGRAMS);
+        }
+        Optional<String> meant = SYNONYMS.getOrDefault(word, List.of()).stream()
+                .filter(names::contains)
+                .findFirst()
+                .or(() -> closest(word, names));
+        return Optional.of("unknown command '" + word + "'"
+                + question(meant.map(name -> "`" + command.qualifiedName() + " " + name + "`")));
+    }
+
+    private static String question(Optional<String> meant) {
+        return meant.map(word -> ". Did you mean " + word + "?").orElse("");
+    }
+
+    /** A wrong suggestion is worse than none, so about one mistake in four letters is accepted. */
+    private static Optional<String> closest(String word, Collection<String> candidates) {
+        String typed = withoutDashes(word);
+        int tolerance = (typed.length() + 2) / 4;
+        return candidates.stream()
+                .filter(candidate -> distance(typed, withoutDashes(candidate)) <= tolerance
+                        || (typed.length() > 2 && withoutDashes(candidate).startsWith(typed)))
+                .min(Comparator.comparingInt(candidate -> distance(typed, withoutDashes(candidate))));
+    }
+
+    private static String withoutDashes(String word) {
+        return word.replaceFirst("^-+", "");
+    }
+
+    /** The Levenshtein distance, in which a transposition of two adjacent letters counts as one edit. */
+    private static int distance(String a, String b) {
+        int[][] edits = new int[a.length() + 1][b.length() + 1];
+        for (int i = 0; i <= a.length(); i++) {
+            for (int j = 0; j <= b.length(); j++) {
+                if (i == 0 || j == 0) {
+                    edits[i][j] = i + j;
+                    continue;
+                }
+                int replace = edits[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+                edits[i][j] = Math.min(replace, Math.min(edits[i - 1][j], edits[i][j - 1]) + 1);
+                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
+                    edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
+                }
+            }
+        }
+        return edits[a.length()][b.length()];
+    }
+}

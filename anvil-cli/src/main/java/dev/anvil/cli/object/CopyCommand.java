@@ -1,0 +1,67 @@
+package dev.anvil.cli.object;
+
+import dev.anvil.client.ClientFailure;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Uploads, downloads, or copies on the server. */
+@Command(
+        name = "cp",
+        aliases = "copy",
+        description = "Upload, download or copy files, objects and folders.",
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "A file appears when it is complete. After an interruption, the same command continues a large file.",
+            "",
+            "Examples:",
+            "  anvil cp cat.jpg s3://photos/2026/",
+            "  anvil cp -r s3://photos/2026 ./2026",
+            "  pg_dump mydb | anvil cp - s3://backups/mydb.sql",
+            "  anvil cp --version-id ID s3://photos/cat.jpg s3://photos/cat.jpg"
+        })
+public final class CopyCommand implements Callable<Integer> {
+    @Parameters(
+            index = "0",
+            paramLabel = "SOURCE",
+            converter = TransferLocation.Converter.class,
+            description = "A file, s3://BUCKET/KEY, or - for standard input.")
+    private TransferLocation source = new TransferLocation.Pipe();
+
+    @Parameters(
+            index = "1",
+            paramLabel = "TARGET",
+            converter = TransferLocation.Converter.class,
+            description = "The same, or a folder. - is standard output.")
+    private TransferLocation target = new TransferLocation.Pipe();
+
+    @Mixin
+    private final FolderOptions folders = new FolderOptions();
+
+    @Mixin
+    private final TransferMixin transfers = new TransferMixin();
+
+    @Option(
+            names = {"-r", "--recursive"},
+            description = "Copy the content of a folder into the target.")
+    private boolean recursive;
+
+    @Mixin
+    private final VersionOption version = new VersionOption();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (!recursive) {
+            return transfers.single(source, version.id(), target, false, folders.isDryRun());
+        }
+        if (!version.id().isEmpty()) {
+            throw new ClientFailure("--version-id applies to one object: omit -r");
+        }
+        return transfers.folder(
+                source, target, folders, "copied", (transfer, from, to) -> transfer.copy(from, to, false));
+    }
+}

@@ -1,0 +1,125 @@
+package dev.anvil.cli.object;
+
+import dev.anvil.cli.output.ErrorMessageFormatter;
+import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.ProgressBar;
+import dev.anvil.client.ObjectEntry;
+import dev.anvil.client.ObjectServiceClient;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.util.Objects;
+import java.util.UUID;
+
+/**
+ * Downloads an object into a hidden partial file, which gets the name of the target when it is complete. The name of
+ * the partial file depends on the entity tag, so a later download continues it only for the same content.
+ */
+final class FileDownload {
+    private static final String PARTIAL_PREFIX = ".anvil-";
+    private static final String PARTIAL_SUFFIX = ".part";
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    private final ObjectServiceClient objects;
+    private final TransferItem.StoredObject source;
+    private final Path file;
+    private final Path folder;
+    private final Path partial;
+
+    FileDownload(ObjectServiceClient objects, TransferItem.StoredObject source, Path file) {
+        this.objects = objects;
+        this.source = source;
+        this.file = file;
+        this.folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
+        // Objects that are downloaded at the same time need different partial files on every file system.
+        String identity = file.getFileName() + "/" + source.entry().etag();
+        this.partial = file.resolveSibling(
+                PARTIAL_PREFIX + UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)) + PARTIAL_SUFFIX);
+    }
+
+    static boolean isPartial(Path path) {
+        String name = String.valueOf(path.getFileName());
+        return name.startsWith(PARTIAL_PREFIX) && name.endsWith(PARTIAL_SUFFIX);
+    }
+
+    /** @param onlyCopy whether the object is deleted afterwards. The file is then durable, and replaces no other */
+    void run(ProgressBar progress, boolean onlyCopy) throws IOException, InterruptedException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new IOException(file + " exists and is not a regular file");
+        }
+        if (onlyCopy) {
+            requireFreeName();
+        }
+        Files.createDirectories(folder);
+        fetch(progress);
+        Files.setLastModifiedTime(partial, FileTime.from(source.entry().lastModified()));
+        if (!onlyCopy) {
+            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            return;
+        }
+        force(partial);
+        // On some file systems, keys that differ only in case have the same path.
+        synchronized (FileDownload.class) {
+            requireFreeName();
+            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+        // Any of the folders may be new.
+        for (Path above = folder; above != null && Files.isWritable(above); above = above.getParent()) {
+            force(above);
+        }
+    }
+
+    private void requireFreeName() throws IOException {
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException(file + " exists, and mv does not replace files");
+        }
+    }
+
+    private static void force(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+
+    private void fetch(ProgressBar progress) throws IOException, InterruptedException {
+        if (Files.isSymbolicLink(partial) || partial.toFile().length() > source.size()) {
+            Files.delete(partial);
+        }
+        long offset = partial.toFile().length();
+        progress.resume(offset);
+        if (offset == source.size() && offset > 0) {
+            return;
+        }
+        ObjectEntry fetched;
+        try (OutputStream out = new BufferedOutputStream(
+                Files.newOutputStream(partial, StandardOpenOption.CREATE, StandardOpenOption.APPEND), BUFFER_BYTES)) {
+            fetched = objects.get(source.bucket(), source.entry().key(), source.versionId(), offset, out, progress);
+        } catch (IOException e) {
+            throw new IOException(cannotWrite(e), e);
+        } finally {
+            if (source.size() > 0 && partial.toFile().length() == 0) {
+                Files.deleteIfExists(partial);
+            }
+        }
+        if (!fetched.etag().equals(source.entry().etag())) {
+            Files.deleteIfExists(partial);
+            throw new IOException("the object was overwritten during the download: run the same command again");
+        }
+    }
+
+    private String cannotWrite(IOException failure) {
+        long written = partial.toFile().length();
+        return "cannot write " + file + " (" + ErrorMessageFormatter.of(failure) + "): "
+                + new HumanReadableBytes(source.size() - written) + " are missing, and "
+                + new HumanReadableBytes(folder.toFile().getUsableSpace()) + " are free in " + folder
+                + (written == 0 ? "" : ". The same command continues with " + partial + "; otherwise delete that file");
+    }
+}

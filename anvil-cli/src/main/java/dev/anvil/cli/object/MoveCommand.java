@@ -1,0 +1,62 @@
+package dev.anvil.cli.object;
+
+import dev.anvil.client.ClientFailure;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Copies, and then deletes the source. */
+@Command(
+        name = "mv",
+        aliases = "move",
+        description = "Move or rename files, objects and folders.",
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "A source is deleted only after its copy is durable, and only if it has not changed in the meantime. Existing",
+            "objects are replaced, existing files are not.",
+            "",
+            "Examples:",
+            "  anvil mv s3://photos/cat.jpg s3://photos/pets/",
+            "  anvil mv -r ./scans s3://archive/scans"
+        })
+public final class MoveCommand implements Callable<Integer> {
+    @Parameters(
+            index = "0",
+            paramLabel = "SOURCE",
+            converter = TransferLocation.Converter.class,
+            description = "A file or s3://BUCKET/KEY.")
+    private TransferLocation source = new TransferLocation.Pipe();
+
+    @Parameters(
+            index = "1",
+            paramLabel = "TARGET",
+            converter = TransferLocation.Converter.class,
+            description = "The same, or a folder.")
+    private TransferLocation target = new TransferLocation.Pipe();
+
+    @Mixin
+    private final FolderOptions folders = new FolderOptions();
+
+    @Mixin
+    private final TransferMixin transfers = new TransferMixin();
+
+    @Option(
+            names = {"-r", "--recursive"},
+            description = "Move the content of a folder into the target.")
+    private boolean recursive;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (source instanceof TransferLocation.Pipe || target instanceof TransferLocation.Pipe) {
+            throw new ClientFailure("mv cannot know whether a pipe has stored the data: use cp");
+        }
+        return recursive
+                ? transfers.folder(
+                        source, target, folders, "moved", (transfer, from, to) -> transfer.copy(from, to, true))
+                : transfers.single(source, "", target, true, folders.isDryRun());
+    }
+}

@@ -1,0 +1,60 @@
+package dev.anvil.cli.object;
+
+import dev.anvil.cli.output.ErrorMessageFormatter;
+import dev.anvil.cli.output.ShellWord;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.ObjectEntryPage;
+import dev.anvil.client.ObjectServiceClient;
+import dev.anvil.client.RefusalTrailer;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+
+/** Looks up single objects. Its failures name the object. */
+record ObjectFinder(ObjectServiceClient objects) {
+    TransferItem.StoredObject find(TransferLocation.Remote location, String versionId) {
+        if (location.key().isEmpty()) {
+            throw isFolder(location);
+        }
+        try {
+            return new TransferItem.StoredObject(
+                    location.bucket(), objects.head(location.bucket(), location.key(), versionId), versionId);
+        } catch (StatusRuntimeException e) {
+            throw switch (RefusalTrailer.reasonOf(e)) {
+                case "NO_SUCH_KEY", "NO_SUCH_VERSION" -> missing(location, versionId);
+                case "METHOD_NOT_ALLOWED" ->
+                    new ClientFailure(
+                            "version " + versionId + " of " + location + " is a delete marker, which has no content",
+                            e);
+                default -> failure(location, e);
+            };
+        }
+    }
+
+    ClientFailure missing(TransferLocation.Remote location, String versionId) {
+        if (!versionId.isEmpty()) {
+            return new ClientFailure(location + " has no version " + versionId + ": `anvil ls --versions "
+                    + ShellWord.of(location.toString()) + "` lists them");
+        }
+        return hasContent(location.asFolder()) ? isFolder(location) : new ClientFailure(location + " does not exist");
+    }
+
+    private boolean hasContent(TransferLocation.Remote folder) {
+        try {
+            ObjectEntryPage page = objects.list(folder.bucket(), folder.key(), "/", "");
+            return !page.objects().isEmpty() || !page.prefixes().isEmpty();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
+                return false;
+            }
+            throw failure(folder, e);
+        }
+    }
+
+    static ClientFailure isFolder(TransferLocation location) {
+        return new ClientFailure(location + " is a folder: cp, mv and rm need -r for it");
+    }
+
+    static ClientFailure failure(Object subject, Exception cause) {
+        return new ClientFailure(subject + ": " + ErrorMessageFormatter.of(cause), cause);
+    }
+}

@@ -1,0 +1,107 @@
+package dev.anvil.cli.object;
+
+import dev.anvil.cli.argument.DurationArgument;
+import dev.anvil.cli.argument.ObjectReference;
+import dev.anvil.cli.connection.ConnectionOptions;
+import dev.anvil.cli.output.Output;
+import dev.anvil.cli.output.PlainText;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.ObjectEntry;
+import dev.anvil.s3.xml.UrlEncoding;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prints a presigned URL. */
+@Command(
+        name = "share",
+        description = "Print a link with which anyone can download an object for a while.",
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "The link has your permissions, and ends early if your access key is disabled or your session ends.",
+            "",
+            "Example:",
+            "  anvil share photos/cat.jpg --expires 2h --url https://s3.example.com"
+        })
+public final class ShareCommand implements Callable<Integer> {
+    private static final Duration MAX_VALIDITY = Duration.ofDays(7);
+    private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
+
+    @Parameters(
+            paramLabel = "BUCKET/KEY",
+            converter = ObjectReference.WithKey.class,
+            description = "The object to share.")
+    private ObjectReference object = new ObjectReference("", "");
+
+    @Option(
+            names = "--expires",
+            paramLabel = "DURATION",
+            defaultValue = "24h",
+            converter = DurationArgument.class,
+            description = "How long the link is valid, at most 7d (default: ${DEFAULT-VALUE}).")
+    private Duration validity = Duration.ZERO;
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description = "The address at which the recipient reaches S3 (default: that of the server).")
+    private @Nullable URI url;
+
+    @Mixin
+    private final VersionOption version = new VersionOption();
+
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    private final Output output = new Output();
+
+    private record Link(String url, Instant expires) {}
+
+    @Override
+    public Integer call() {
+        if (validity.isZero() || validity.compareTo(MAX_VALIDITY) > 0) {
+            throw new ClientFailure("--expires must be between 1s and 7d");
+        }
+        URI endpoint = url == null ? connection.linkEndpoint() : url;
+        if (endpoint.getHost() == null
+                || !String.valueOf(endpoint.getScheme()).matches("https?")
+                || endpoint.getPath().length() > 1) {
+            throw new ClientFailure(
+                    "'" + endpoint + "' is not an address of S3: write for example https://s3.example.com");
+        }
+        ObjectEntry entry;
+        try (GatewayConnection server = connection.open()) {
+            entry = new ObjectFinder(server.objects())
+                    .find(TransferLocation.Remote.of(object), version.id())
+                    .entry();
+        }
+        Instant now = Instant.now();
+        Link link = new Link(
+                connection
+                        .signer(entry.region())
+                        .presign(
+                                endpoint,
+                                "/" + UrlEncoding.encodePath(object.toString()),
+                                version.id().isEmpty() ? Map.of() : Map.of("versionId", version.id()),
+                                validity,
+                                now),
+                now.plus(validity));
+        output.show(link, link::url);
+        output.remark("valid until " + PlainText.localTime(link.expires())
+                + (LOOPBACK.contains(endpoint.getHost())
+                        ? ", and only on this machine; --url sets another address"
+                        : ""));
+        return 0;
+    }
+}

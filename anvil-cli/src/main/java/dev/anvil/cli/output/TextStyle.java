@@ -1,0 +1,34 @@
+package dev.anvil.cli.output;
+
+/** The colours of text in terminals. */
+public enum TextStyle {
+    PLAIN("0"),
+    HEADING("1"),
+    FAINT("2"),
+    FOLDER("1;34"),
+    GOOD("32"),
+    WARNING("33"),
+    BAD("1;31");
+
+    private final String code;
+
+    TextStyle(String code) {
+        this.code = code;
+    }
+
+    /** A cell of a table with a style. */
+    public record Cell(TextStyle style, String text) {}
+
+    public Cell cell(Object text) {
+        return new Cell(this, String.valueOf(text));
+    }
+
+    /** Returns the text with this style if the stream has colours. */
+    public String on(StandardStream stream, String text) {
+        return apply(stream.hasColours(), text);
+    }
+
+    String apply(boolean colours, String text) {
+        return colours && this != PLAIN && !text.isEmpty() ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.cli.object;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,53 @@
+package dev.anvil.cli.output;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class TerminalOutputTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    @Test
+    void progressShowsSpeedAndTimeLeftWithoutCountingResumedBytes() {
+        try (ProgressBar bar = new ProgressBar("film.mp4")) {
+            assertThat(bar.text(0)).isEqualTo("film.mp4");
+            bar.expect(1_000L << 20);
+            bar.totalIsKnown();
+            bar.resume(500L << 20);
+            bar.accept(20L << 20);
+            assertThat(bar.text(10 * SECOND))
+                    .endsWith("] 51%  520.0 MiB of 1000.0 MiB  2.0 MiB/s  4 min left  film.mp4");
+        }
+    }
+
+    @Test
+    void progressOfDeletionsIsEstimatedByTheirNumber() {
+        try (ProgressBar bar = new ProgressBar("deleting")) {
+            bar.text(0);
+            for (int i = 0; i < 4; i++) {
+                bar.expect(0);
+            }
+            bar.itemDone();
+            assertThat(bar.text(SECOND)).isEqualTo("1/4  deleting");
+            bar.totalIsKnown();
+            assertThat(bar.text(2 * SECOND)).endsWith("] 25%  1/4  6 s left  deleting");
+        }
+    }
+
+    @Test
+    void coloursAndControlCharactersDoNotBreakATable() {
+        Table table =
+                new Table("KEY", "SIZE").row(TextStyle.FOLDER.cell("a/"), 1).row("b\n\u001b", 2);
+        assertThat(table.render(false).lines()).containsExactly("KEY        SIZE", "a/         1", "b\\x0a\\x1b  2");
+        assertThat(table.render(true).replaceAll("\u001b\\[[0-9;]+m", "")).isEqualTo(table.render(false));
+        assertThat(table.render(true)).contains("\u001b[1;34ma/\u001b[0m");
+    }
+
+    @Test
+    void coloursNeedATerminalWithoutNoColor() {
+        assertThat(StandardStream.hasColours(true, Map.of("NO_COLOR", ""))).isTrue();
+        assertThat(StandardStream.hasColours(true, Map.of("NO_COLOR", "1"))).isFalse();
+        assertThat(StandardStream.hasColours(false, Map.of())).isFalse();
+    }
+}
