@@ -101,6 +101,14 @@ class MinioImportIT {
             Up.Finished back = importMinio(up, minio, "--back", "--bucket", plain, "--bucket", versioned);
             assertThat(back.status()).as(back.output()).isZero();
             assertSameVersions(from, to);
+
+            String removal = "remove-user?accessKey=user-" + run;
+            assertThat(minio.administrator().send(SdkHttpMethod.DELETE, removal, ""))
+                    .isEqualTo("200");
+            Up.Finished withoutUser = importMinio(up, minio, "--again", "--bucket", locked);
+            to.deleteBucketTagging(delete -> delete.bucket(locked));
+            assertThat(last.output()).doesNotContain("user-" + run);
+            assertThat(withoutUser.output()).contains("aws iam delete-access-key --user-name user-" + run);
         }
     }
 

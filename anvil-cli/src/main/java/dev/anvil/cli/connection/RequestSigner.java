@@ -16,26 +16,38 @@ import java.util.TreeMap;
 
 /**
  * Signs requests with <a href="https://docs.aws.amazon.com/AmazonS3/latest/API/sig-v4-header-based-auth.html">Signature
- * Version 4</a>, without the content. AWS's SDK would be larger than all other commands together.
+ * Version 4</a>. AWS's SDK would be larger than all other commands together.
  */
 public record RequestSigner(String region, String accessKey, String secretKey, String sessionToken) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final String ALGORITHM = "AWS4-HMAC-SHA256";
-    private static final String CONTENT = "UNSIGNED-PAYLOAD";
+    private static final Payload S3 = new Payload("s3", "UNSIGNED-PAYLOAD");
     private static final int DATE_LENGTH = 8;
 
+    private record Payload(String service, String hash) {}
+
     /**
-     * Returns the headers with the signature.
+     * Returns the headers with the signature for S3, which does not cover the content.
      *
      * @param uri its query parameters are in alphabetical order
      */
     public Map<String, String> sign(String method, URI uri, Map<String, String> headers, Instant now) {
+        return sign(S3, method, uri, headers, now);
+    }
+
+    /** Returns the headers with the signature for an action of IAM. */
+    public Map<String, String> signForm(URI uri, String form, Instant now) {
+        Map<String, String> headers = Map.of("content-type", "application/x-www-form-urlencoded");
+        return sign(new Payload("iam", Hashes.sha256Hex(form)), "POST", uri, headers, now);
+    }
+
+    private Map<String, String> sign(Payload payload, String method, URI uri, Map<String, String> headers, Instant now) {
         String time = TIME.format(now);
         Map<String, String> all = new TreeMap<>();
         headers.forEach((name, value) -> all.put(name.toLowerCase(Locale.ROOT), value));
         all.put("x-amz-date", time);
-        all.put("x-amz-content-sha256", CONTENT);
+        all.put("x-amz-content-sha256", payload.hash());
         if (!sessionToken.isEmpty()) {
             all.put("x-amz-security-token", sessionToken);
         }
@@ -44,9 +56,9 @@ public record RequestSigner(String region, String accessKey, String secretKey, S
         String query = uri.getRawQuery() == null ? "" : uri.getRawQuery();
         all.put(
                 "authorization",
-                ALGORITHM + " Credential=" + accessKey + "/" + scope(time) + ", SignedHeaders="
+                ALGORITHM + " Credential=" + accessKey + "/" + scope(payload, time) + ", SignedHeaders="
                         + String.join(";", signed.keySet()) + ", Signature="
-                        + signature(method, uri.getRawPath(), query, signed, time));
+                        + signature(payload, method, uri.getRawPath(), query, signed, time));
         return all;
     }
 
@@ -59,7 +71,7 @@ public record RequestSigner(String region, String accessKey, String secretKey, S
         String time = TIME.format(now);
         Map<String, String> all = new TreeMap<>(parameters);
         all.put("X-Amz-Algorithm", ALGORITHM);
-        all.put("X-Amz-Credential", accessKey + "/" + scope(time));
+        all.put("X-Amz-Credential", accessKey + "/" + scope(S3, time));
         all.put("X-Amz-Date", time);
         all.put("X-Amz-Expires", Long.toString(validity.toSeconds()));
         all.put("X-Amz-SignedHeaders", "host");
@@ -73,22 +85,22 @@ public record RequestSigner(String region, String accessKey, String secretKey, S
                 endpoint.getPort() < 0 || endpoint.getPort() == ("https".equals(endpoint.getScheme()) ? 443 : 80);
         String host = endpoint.getHost().toLowerCase(Locale.ROOT) + (defaultPort ? "" : ":" + endpoint.getPort());
         return endpoint.getScheme() + "://" + host + path + "?" + query + "&X-Amz-Signature="
-                + signature("GET", path, query.toString(), Map.of("host", host), time);
+                + signature(S3, "GET", path, query.toString(), Map.of("host", host), time);
     }
 
-    private String scope(String time) {
-        return time.substring(0, DATE_LENGTH) + "/" + region + "/s3/aws4_request";
+    private String scope(Payload payload, String time) {
+        return time.substring(0, DATE_LENGTH) + "/" + region + "/" + payload.service() + "/aws4_request";
     }
 
     /** @param headers in alphabetical order */
-    private String signature(String method, String path, String query, Map<String, String> headers, String time) {
+    private String signature(Payload payload, String method, String path, String query, Map<String, String> headers, String time) {
         StringBuilder canonical = new StringBuilder(method + "\n" + path + "\n" + query + "\n");
         headers.forEach(
                 (name, value) -> canonical.append(name + ":" + value.strip().replaceAll("\\s+", " ") + "\n"));
-        canonical.append("\n" + String.join(";", headers.keySet()) + "\n" + CONTENT);
-        String toSign = ALGORITHM + "\n" + time + "\n" + scope(time) + "\n" + Hashes.sha256Hex(canonical.toString());
+        canonical.append("\n" + String.join(";", headers.keySet()) + "\n" + payload.hash());
+        String toSign = ALGORITHM + "\n" + time + "\n" + scope(payload, time) + "\n" + Hashes.sha256Hex(canonical.toString());
         byte[] key = ("AWS4" + secretKey).getBytes(StandardCharsets.UTF_8);
-        for (String part : scope(time).split("/", -1)) {
+        for (String part : scope(payload, time).split("/", -1)) {
             key = Hashes.hmacSha256(key, part);
         }
         return HexFormat.of().formatHex(Hashes.hmacSha256(key, toSign));

@@ -37,7 +37,7 @@ final class IdentityImport {
             Set.of("consoleAdmin", "diagnostics", "readonly", "readwrite", "writeonly");
 
     /** Distinguishes copied users, groups and policies from others with the same names, which stay unchanged. */
-    private static final String PATH = "/minio/";
+    static final String PATH = "/minio/";
 
     private static final String ADMINISTRATOR = "consoleAdmin";
     private static final Set<Status.Code> REFUSED =

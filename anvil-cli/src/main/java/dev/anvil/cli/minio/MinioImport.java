@@ -41,10 +41,14 @@ public final class MinioImport implements AutoCloseable {
 
     /**
      * @param users null if they were not copied
+     * @param removedInMinio users, access keys and permissions that only Anvil has
      * @param problems settings and buckets that could not be copied
      */
     public record Result(
-            IdentityImport.@Nullable Result users, List<ImportProgress.Result> buckets, List<String> problems) {
+            IdentityImport.@Nullable Result users,
+            List<ImportProgress.Result> buckets,
+            List<String> removedInMinio,
+            List<String> problems) {
         /** Returns whether the buckets contain the same versions in both stores. */
         boolean isEqual() {
             return buckets.stream().allMatch(bucket -> bucket.missing() == 0);
@@ -79,6 +83,10 @@ public final class MinioImport implements AutoCloseable {
                     "Not copied",
                     Stream.concat(users == null ? Stream.of() : users.problems().stream(), problems.stream())
                             .toList());
+            list(
+                    text,
+                    "Not in MinIO, but valid in Anvil. If they were removed in MinIO, remove them here",
+                    removedInMinio);
             buckets.forEach(bucket -> list(text, "Missing in " + bucket.bucket(), bucket.problems()));
             return text.append('\n').append(nextStep(mode)).toString();
         }
@@ -213,7 +221,7 @@ public final class MinioImport implements AutoCloseable {
             }
         }
         if (!buckets.isEmpty() && prepared.isEmpty()) {
-            return new Result(null, List.of(), problems);
+            return new Result(null, List.of(), List.of(), problems);
         }
         // After the end of the import, users may have new secrets in Anvil.
         IdentityImport.Result users = importUsers(identities, tenant, server);
@@ -225,7 +233,7 @@ public final class MinioImport implements AutoCloseable {
             }
             results.add(compare(minio, anvil, bucket, prepared.get(i).hasObjectLock(), mode, hidden));
         }
-        Result result = new Result(users, results, problems);
+        Result result = new Result(users, results, removedIdentities(identities), problems);
         if (mode == Mode.FINISH_WITHOUT_MISSING || (mode == Mode.FINISH && result.isEqual())) {
             for (BucketSettingsImport settings : prepared) {
                 settings.finish(server);
@@ -248,6 +256,15 @@ public final class MinioImport implements AutoCloseable {
                         (action, parameters) -> server.importIdentity(tenant, action, parameters),
                         server.tenant(tenant).accountId())
                 .run(identities, rootUser, Optional.of(rootSecret));
+    }
+
+    private List<String> removedIdentities(MinioIdentities identities) throws IOException, InterruptedException {
+        try {
+            return new RemovedIdentityFinder(anvil::listIam, identities, rootUser).find();
+        } catch (StoreFailure e) {
+            problems.add("users: those of Anvil could not be compared with those of MinIO: " + e.getMessage());
+            return List.of();
+        }
     }
 
     private ImportProgress.Result compare(
@@ -280,7 +297,7 @@ public final class MinioImport implements AutoCloseable {
                 problems.add("bucket " + bucket + ": it does not exist in MinIO. Create it there to copy its objects");
             }
         }
-        return new Result(null, results, problems);
+        return new Result(null, results, List.of(), problems);
     }
 
     @Override

@@ -15,10 +15,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /** Sends requests to MinIO or Anvil. */
@@ -62,11 +65,42 @@ final class S3Store implements AutoCloseable {
 
     /** Sends a request that can be repeated, several times if the store is busy or cannot be reached. */
     Response<String> send(StoreRequest request, String body) throws IOException, InterruptedException {
+        return send(request, () -> signed(request, BodyPublishers.ofString(body), TIMEOUT));
+    }
+
+    /** Returns the items of all pages of a list of IAM. */
+    List<XmlResponseElement> listIam(String action, String list, Map<String, String> parameters)
+            throws IOException, InterruptedException {
+        StoreRequest request = new StoreRequest("POST", "/");
+        StoreRequest first = new StoreRequest("POST", "/", parameters, Map.of()).with("Action", action);
+        URI uri = request.at(endpoint);
+        List<XmlResponseElement> items = new ArrayList<>();
+        String marker = "";
+        do {
+            String form = (marker.isEmpty() ? first : first.with("Marker", marker))
+                    .at(endpoint)
+                    .getRawQuery();
+            XmlResponseElement page = XmlResponseElement.parse(send(request, () -> {
+                                HttpRequest.Builder builder = HttpRequest.newBuilder(uri)
+                                        .POST(BodyPublishers.ofString(form))
+                                        .timeout(TIMEOUT);
+                                signer.signForm(uri, form, clock.instant()).forEach(builder::header);
+                                return builder.build();
+                            })
+                            .body())
+                    .child(action + "Result");
+            items.addAll(page.members(list));
+            marker = page.text("Marker");
+        } while (!marker.isEmpty());
+        return items;
+    }
+
+    private Response<String> send(StoreRequest request, Supplier<HttpRequest> signed)
+            throws IOException, InterruptedException {
         Duration pause = FIRST_PAUSE;
         for (int attempt = 1; ; attempt++) {
             try {
-                HttpResponse<byte[]> response =
-                        http.send(signed(request, BodyPublishers.ofString(body), TIMEOUT), BodyHandlers.ofByteArray());
+                HttpResponse<byte[]> response = http.send(signed.get(), BodyHandlers.ofByteArray());
                 if (response.statusCode() >= FIRST_ERROR) {
                     throw failure(request, response, response.body());
                 }
@@ -185,7 +219,9 @@ final class S3Store implements AutoCloseable {
     /** Responses to HEAD requests and those of proxies are no error documents. */
     private static XmlResponseElement errorOf(byte[] body) {
         try {
-            return XmlResponseElement.parse(body);
+            XmlResponseElement root = XmlResponseElement.parse(body);
+            // IAM has the error within its response.
+            return root.name().equals("ErrorResponse") ? root.child("Error") : root;
         } catch (IOException _) {
             return XmlResponseElement.ABSENT;
         }
