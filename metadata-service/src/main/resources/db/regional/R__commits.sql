@@ -1,3 +1,10 @@
+-- Whether a put changes only the row of its key, the history and the usage: by its bucket, and by the row it replaces.
+create or replace function is_ordinary(p_bucket bucket) returns boolean language sql immutable parallel safe
+as $$ select p_bucket.versioning = 0 and p_bucket.notifications is null and not p_bucket.layered and not p_bucket.closed $$;
+
+create or replace function is_ordinary(p_row object_version) returns boolean language sql immutable parallel safe
+as $$ select not p_row.copied and p_row.size > 0 and p_row.legal_hold is null and p_row.retention_mode is null $$;
+
 -- PutObject: makes new versions visible, each as if it was committed alone. Puts that arrive together share the round
 -- trip and the flush of one transaction.
 --
@@ -25,21 +32,66 @@ declare
     done integer[] := '{}';
     b bucket;
     batch_time timestamptz;
+    former record;
     put record;
     present object_version;
     fresh object_version;
     may_be_repeated boolean;
 begin
+    -- The commonest case is an object of one blob, without versioning and conditions, that is new or replaces one like
+    -- it. place_version would do the same at a higher cost. A batch needs one statement for each bucket. For a single
+    -- put, simple statements cost less than the start of that one (CommitSpeedIT).
     if alone then
         perform lock_bucket(p_buckets[1]), pg_advisory_xact_lock(name_hash(p_buckets[1], p_keys[1]));
+        select k.cut, o.size, o.modified, o.since, o::object_version as present into former
+        from bucket k left join object_version o on o.bucket_id = p_buckets[1] and o.key = p_keys[1] and o.latest
+        where k.bucket_id = p_buckets[1] and is_ordinary(k) and (o.key is null or is_ordinary(o));
+        if found and p_blobs[1] is not null and p_strays[1] is null and not p_repairs[1]
+                and num_nonnulls(p_extras[1], p_if_match[1], p_if_none_match[1], p_if_unmodified_since[1]) = 0
+                and check_id_ages(p_oldest[1], p_newest[1], p_commit_age) is null then
+            modified := greatest(catalogue_clock(), former.modified);
+            batch_time := next_time(former.cut, former.since);
+            insert into blob (blob_id, length, born, refs, unit_bytes, data, parity, state, placement)
+            values (p_blobs[1], p_lengths[1], modified, 1, p_unit_bytes[1], p_data[1], p_parity[1], 1, p_placements[1])
+            on conflict (blob_id) do nothing;
+            -- The blob exists if the commit was sent before.
+            if found then
+                if former.size is null then
+                    insert into object_version (
+                        bucket_id, version_id, commit_id, blob_id, written_by, size, ordinal, modified, since,
+                        part_count, latest, delete_marker, copied, key, etag, checksums, attributes, tags)
+                    values (
+                        p_buckets[1], null_version(), p_commits[1], p_blobs[1], p_writers[1], p_sizes[1], 1, modified,
+                        batch_time, 0, true, false, false, p_keys[1], p_etags[1], p_checksums[1]::jsonb,
+                        p_attributes[1]::jsonb, p_tags[1]::jsonb);
+                    insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, changed)
+                    values (p_buckets[1], 1, 1, p_sizes[1], 0, batch_time);
+                else
+                    insert into object_history (bucket_id, since, until, key, version)
+                    values (p_buckets[1], coalesce(former.since, former.modified), batch_time, p_keys[1], former.present);
+                    update object_version set
+                        commit_id = p_commits[1], blob_id = p_blobs[1], written_by = p_writers[1], size = p_sizes[1],
+                        modified = commit_objects.modified, since = batch_time, part_count = 0, etag = p_etags[1],
+                        checksums = p_checksums[1]::jsonb, attributes = p_attributes[1]::jsonb,
+                        tags = p_tags[1]::jsonb, encryption = null, tags_changed = null, retention_changed = null,
+                        origin = null
+                    where bucket_id = p_buckets[1] and key = p_keys[1] and latest;
+                    insert into usage_delta (
+                        bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed)
+                    values (p_buckets[1], 0, 0, p_sizes[1] - former.size, 0, former.size, batch_time, 1);
+                end if;
+                place := 1;
+                outcome := 'OK';
+                version_id := null_version();
+                versioned := false;
+                return next;
+                return;
+            end if;
+        end if;
     else
         locked := array(select try_lock_key(id, key) from unnest(p_buckets, p_keys) as one (id, key));
     end if;
-    -- The commonest case is one statement for all puts of a bucket: an object of one blob, without versioning and
-    -- conditions, that is new or replaces one like it. place_version would do the same at a higher cost.
-    for b in
-        select * from bucket
-        where bucket_id = any (p_buckets) and versioning = 0 and notifications is null and not layered and not closed
+    for b in select * from bucket k where not alone and k.bucket_id = any (p_buckets) and is_ordinary(k)
     loop
         batch_time := next_time(b.cut, null);
         for place, modified in
@@ -50,8 +102,7 @@ begin
                 from generate_subscripts(p_keys, 1) as i
                 cross join lateral (select i as place, p_keys[i] as key, p_blobs[i] as blob_id, p_sizes[i] as size) one
                 left join lateral (
-                    select v::object_version as version, v.size, v.modified, v.since,
-                        not v.copied and v.size > 0 and v.legal_hold is null and v.retention_mode is null as ordinary
+                    select v::object_version as version, v.size, v.modified, v.since, is_ordinary(v) as ordinary
                     from object_version v
                     where v.bucket_id = b.bucket_id and v.key = one.key and v.latest offset 0) o on true
                 where locked[i] and p_buckets[i] = b.bucket_id and array_position(p_keys, one.key) = i
@@ -82,7 +133,8 @@ begin
                     commit_id = excluded.commit_id, blob_id = excluded.blob_id, written_by = excluded.written_by,
                     size = excluded.size, modified = excluded.modified, since = excluded.since, part_count = 0,
                     etag = excluded.etag, checksums = excluded.checksums, attributes = excluded.attributes,
-                    tags = excluded.tags, encryption = null, tags_changed = null, retention_changed = null
+                    tags = excluded.tags, encryption = null, tags_changed = null, retention_changed = null,
+                    origin = null
             ), counted as (
                 insert into usage_delta (
                     bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed)

@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Measures snapshots, branches and a restore in a large bucket, and how long a writer waits meanwhile. Needs
- * {@code -Danvil.benchmark=true}. {@code anvil.history.objects} and {@code anvil.history.deleted} set the sizes.
+ * {@code -Danvil.benchmark=true}. {@code anvil.history.objects} and {@code anvil.history.deleted} set the sizes, which
+ * are multiples of 1,000. The objects that are not deleted share their blobs, so that the bucket is filled sooner.
  */
 @EnabledIfSystemProperty(named = "anvil.benchmark", matches = "true")
 class HistorySpeedIT {
@@ -34,18 +36,24 @@ class HistorySpeedIT {
     private static final int DELETED = Integer.getInteger("anvil.history.deleted", 100_000);
     private static final int ROWS_PER_STATEMENT = 20_000;
 
+    /** Of the writer, so that it leaves CPU time for the restore. */
+    private static final Duration PAUSE = Duration.ofMillis(10);
+
+    /** The objects from a multiple of {@code :sharing} on are copies that share a blob. */
     private static final String FILL = """
             with blobs as (
                 insert into blob (blob_id, length, born, refs, unit_bytes, data, parity, state, placement)
-                select ('00000000000070008' || lpad(to_hex(i), 15, '0'))::uuid, 1, now(), 1, 262144, 1, 0, 1,
+                select ('00000000000070008' || lpad(to_hex(i), 15, '0'))::uuid, 1, now(), :sharing, 262144, 1, 0, 1,
                     decode(repeat('00000000000070008000000000000001', 2), 'hex')
-                from generate_series(:first, :last) as i
+                from generate_series(:first, :last, :sharing) as i
             ), usage as (insert into usage_delta select :bucket, n, n, n, 0 from (select :last - :first + 1 as n) as one)
             insert into object_version (
                 bucket_id, version_id, commit_id, blob_id, size, ordinal, modified, part_count, latest, delete_marker,
                 copied, key, etag)
-            select :bucket, null_version(), gen_random_uuid(), ('00000000000070008' || lpad(to_hex(i), 15, '0'))::uuid,
-                1, 1, now(), 0, true, false, false, to_char(i, 'FM00000"/"000'), md5(i::text)
+            select :bucket, null_version(), ('00000000000170008' || lpad(to_hex(i), 15, '0'))::uuid,
+                ('00000000000070008' || lpad(to_hex(i - i % :sharing), 15, '0'))::uuid, 1, 1, now(), 0, true, false,
+                i % :sharing > 0, lpad((i / 1000)::text, 5, '0') || '/' || lpad((i % 1000)::text, 3, '0'),
+                '0cc175b9c0f1b6a831c399e269772661'
             from generate_series(:first, :last) as i""";
 
     private final HistoryFixture history = new HistoryFixture();
@@ -65,6 +73,7 @@ class HistorySpeedIT {
                     .sql(FILL)
                     .param("bucket", bucket.value())
                     .param("first", first)
+                    .param("sharing", first < DELETED ? 1 : 1_000)
                     .param("last", Math.min(OBJECTS, first + ROWS_PER_STATEMENT) - 1)
                     .update();
         }
@@ -96,10 +105,19 @@ class HistorySpeedIT {
             Future<BucketChange> restore =
                     threads.submit(() -> history.changes.await(bucket, change, Duration.ofHours(1)));
             long longest = 0;
+            boolean visible = false;
             while (!restore.isDone()) {
                 long began = System.nanoTime();
                 catalogue.put(bucket, "written", 1);
                 longest = Math.max(longest, System.nanoTime() - began);
+                for (String key : List.of(key(0), key(DELETED - 1))) {
+                    boolean found = history.find(bucket, key).isPresent();
+                    assertThat(found || !visible)
+                            .as("%s is visible like the other key", key)
+                            .isTrue();
+                    visible = found;
+                }
+                LockSupport.parkNanos(PAUSE.toNanos());
             }
             BucketChange done = restore.get();
             System.out.printf(
@@ -112,6 +130,7 @@ class HistorySpeedIT {
                                     history.histories.describe(bucket).now())
                             .toSeconds(),
                     longest / 1_000_000);
+            assertThat(visible).isTrue();
             assertThat(done.added()).isEqualTo(DELETED);
             assertThat(Duration.ofNanos(longest)).isLessThan(Duration.ofSeconds(1));
         }
