@@ -81,13 +81,15 @@ begin
     return p_version;
 end $$;
 
--- The differences that a change makes among the next keys, in order. `wanted` is the row that the key gets. The last
--- row has no kind; its key is the from_key that continues, or null.
+-- The differences that a change makes among the next keys, in order. `wanted` is the row that the key gets instead of
+-- `present`. The last row has no kind; its key is the from_key that continues, or null.
 --
 -- It is a three-way comparison: a key changes if the source differs from the base, and it has a conflict if the target
 -- differs from both. The base of a restore is the target itself.
-create or replace function differences_of(c bucket_change, p_limit integer)
-returns table (key text, kind text, size bigint, conflict boolean, wanted object_version) language plpgsql stable
+drop function if exists differences_of(bucket_change, integer);
+create function differences_of(c bucket_change, p_limit integer)
+returns table (key text, kind text, size bigint, conflict boolean, wanted object_version, present object_version)
+language plpgsql stable
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set jit = off as $$
 declare
     source_bucket bucket := (select b from bucket b where b.bucket_id = c.source_id);
@@ -103,7 +105,6 @@ declare
     in_target object_version[] := versions_in(target, keys);
     in_source object_version[] := case when c.kind <> 'UNDELETE' then versions_in(source, keys) end;
     in_base object_version[] := case when base = target then in_target else versions_in(base, keys) end;
-    present object_version;
     former object_version;
 begin
     for i in 1 .. cardinality(keys) loop
@@ -147,10 +148,13 @@ begin
     return query select d.key, d.kind, d.size, d.conflict from differences_of(c, p_limit) d;
 end $$;
 
+drop function if exists start_change(text, uuid, uuid, text, text, boolean, boolean, smallint, timestamptz);
+
 -- Returns the id of the new change, or null if another one is running.
 create or replace function start_change(
     p_kind text, p_bucket uuid, p_source uuid, p_at text, p_prefix text, p_single_key boolean, p_overwrite boolean,
-    p_retention_mode smallint, p_retain_until timestamptz
+    p_retention_mode smallint, p_retain_until timestamptz, p_most_bytes bigint default null,
+    p_most_objects bigint default null
 ) returns uuid
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -176,10 +180,10 @@ begin
         select change_id from bucket_change where bucket_id = p_bucket order by cut desc offset kept_changes - 1);
     insert into bucket_change (
         change_id, bucket_id, kind, state, prefix, from_key, below_key, cut, source_id, source_at, overwrite,
-        retention_mode, retain_until)
+        retention_mode, retain_until, most_bytes, most_objects)
     values (
         c.change_id, p_bucket, c.kind, c.state, c.prefix, c.from_key, c.below_key, bucket_cut, p_source,
-        least(c.source_at, source_cut), c.overwrite, p_retention_mode, p_retain_until);
+        least(c.source_at, source_cut), c.overwrite, p_retention_mode, p_retain_until, p_most_bytes, p_most_objects);
     update bucket set change_id = c.change_id where bucket_id = p_bucket;
     return c.change_id;
 end $$;
@@ -200,14 +204,24 @@ begin
     return marker;
 end $$;
 
--- Counts a staged row, or with p_sign = -1 its removal.
-create or replace function count_difference(c bucket_change, p_kind text, p_size bigint, p_sign integer)
-returns bucket_change language plpgsql immutable as $$
+drop function if exists count_difference(bucket_change, text, bigint, integer);
+
+-- Counts a staged row that replaces p_present, or with p_sign = -1 its removal.
+create or replace function count_difference(
+    c bucket_change, p_present object_version, p_staged object_version, p_sign integer
+) returns bucket_change language plpgsql immutable as $$
+declare
+    -- The objects that a branch inherits are not in its usage.
+    counted boolean := is_object(p_present) and p_present.bucket_id = c.bucket_id;
 begin
-    c.added := c.added + p_sign * (p_kind = 'ADDED')::integer;
-    c.replaced := c.replaced + p_sign * (p_kind = 'REPLACED')::integer;
-    c.deleted := c.deleted + p_sign * (p_kind = 'DELETED')::integer;
-    c.bytes := c.bytes + p_sign * p_size;
+    c.added := c.added + p_sign * (is_object(p_staged) and not is_object(p_present))::integer;
+    c.replaced := c.replaced + p_sign * (is_object(p_staged) and is_object(p_present))::integer;
+    c.deleted := c.deleted + p_sign * p_staged.delete_marker::integer;
+    c.bytes := c.bytes + p_sign * p_staged.size;
+    c.more_objects := c.more_objects + p_sign * (is_object(p_staged)::integer - counted::integer);
+    -- With versioning, the present version stays.
+    c.more_bytes := c.more_bytes + p_sign * (p_staged.size
+        - (case when counted and p_present.version_id = p_staged.version_id then p_present.size else 0 end));
     return c;
 end $$;
 
@@ -241,15 +255,16 @@ begin
         staged.modified := c.cut;
         staged.since := c.cut;
         page := array_append(page, staged);
-        c := count_difference(c, d.kind, staged.size, 1);
+        c := count_difference(c, d.present, staged, 1);
     end loop;
     perform take_references(blobs);
     insert into object_version select * from unnest(page);
     return c;
 end $$;
 
--- Takes up to p_limit keys (null: all) that clients have written since the change began. Their new state stays, or it
--- is a conflict.
+-- Takes up to p_limit keys (null: all) that clients have written since the change began. A restore keeps their new
+-- state. An archive replaces it, as any later put would, and so does a merge that overwrites; in other merges it is a
+-- conflict.
 create or replace function check_written_keys(c bucket_change, p_limit integer, p_reclaim_delay interval)
 returns bucket_change language plpgsql as $$
 declare
@@ -266,25 +281,47 @@ begin
     select array_agg(distinct key) filter (where exists (
         select from object_version o where o.bucket_id = c.change_id and o.key = deleted.key and o.latest offset 0))
     into keys from deleted;
-    if keys is null then
+    if keys is null or c.overwrite and c.kind in ('MERGE', 'EXTRACT') then
         return c;
     end if;
     before := versions_in(layers_of(c.bucket_id, c.cut), keys);
     after := versions_in(layers_of(c.bucket_id, 'infinity'), keys);
     for i in 1 .. cardinality(keys) loop
         continue when is_same_state(before[i], after[i]);
-        if c.kind = 'MERGE' and not c.overwrite then
+        if c.kind = 'MERGE' then
             c.conflicts := (c.conflicts || keys[i])[:100];
             continue;
         end if;
         delete from object_version where bucket_id = c.change_id and key = keys[i] and latest returning * into staged;
         gone := gone || staged;
-        c := count_difference(
-            c, case when staged.delete_marker then 'DELETED' when is_object(before[i]) then 'REPLACED' else 'ADDED' end,
-            staged.size, -1);
+        c := count_difference(c, before[i], staged, -1);
     end loop;
     perform release_versions(gone, p_reclaim_delay);
     return c;
+end $$;
+
+-- The message if the staged rows would take the bucket beyond a quota, otherwise null. A change that does not add to
+-- the usage is accepted also in a full bucket.
+create or replace function exceeded_quota(c bucket_change) returns text
+language plpgsql stable as $$
+declare
+    free record;
+begin
+    if c.most_bytes is null and c.most_objects is null then
+        return null;
+    end if;
+    select c.most_bytes - coalesce(sum(bytes + pending_bytes + snapshot_bytes), 0) as bytes,
+        c.most_objects - coalesce(sum(objects), 0) as objects
+    into free from (
+        select objects, bytes, pending_bytes, snapshot_bytes from bucket_usage where bucket_id = c.bucket_id
+        union all
+        select objects, bytes, pending_bytes, snapshot_bytes from usage_delta where bucket_id = c.bucket_id) as used;
+    return 'nothing was changed, because the bucket or its tenant would exceed its quota of ' || case
+        when c.more_bytes > 0 and c.more_bytes > free.bytes
+            then format('bytes (requested: %s, free: %s)', c.more_bytes, greatest(free.bytes, 0))
+        when c.more_objects > 0 and c.more_objects > free.objects
+            then format('objects (requested: %s, free: %s)', c.more_objects, greatest(free.objects, 0))
+        end || ': delete objects or snapshots, or ask an administrator for a larger quota';
 end $$;
 
 -- Replaces the row of a key by its staged row, if it has one. No reader sees a difference.
@@ -429,7 +466,7 @@ begin
         if not exists (select from object_version where bucket_id = p_change and latest and key >= c.from_key) then
             c.state := 'DONE';
         end if;
-    elsif c.conflicts <> '{}' then
+    elsif c.conflicts <> '{}' or c.refusal is not null then
         -- In a step of its own: a writer may wait for the blobs that the step with the conflict has locked.
         perform lock_bucket_exclusively(c.bucket_id);
         insert into discarded_bucket values (p_change);
@@ -443,7 +480,8 @@ begin
     else
         c.published := cut_bucket(c.bucket_id);
         c := check_written_keys(c, null, p_reclaim_delay);
-        if c.conflicts = '{}' then
+        c.refusal := case when c.conflicts = '{}' then exceeded_quota(c) end;
+        if c.conflicts = '{}' and c.refusal is null then
             c.state := 'APPLYING';
             c.from_key := '';
             update bucket set
@@ -451,7 +489,11 @@ begin
                 mass_deletion = case when c.kind in ('MERGE', 'EXTRACT') then mass_deletion end
             where bucket_id = c.bucket_id;
             update bucket set merged_at = c.source_at where bucket_id = c.source_id and c.kind = 'MERGE';
-            update bucket set expires = now() where bucket_id = c.source_id and c.kind = 'EXTRACT';
+            if c.kind = 'EXTRACT' then
+                update bucket set expires = now() where bucket_id = c.source_id;
+                -- For note_mass_deletions, an archive is as many puts as it has files.
+                perform note_usage(c.bucket_id, 0, 0, 0, 0, 0, c.published, c.replaced::integer);
+            end if;
         else
             c.published := null;
         end if;
@@ -461,7 +503,8 @@ begin
     end if;
     update bucket_change set
         state = c.state, from_key = c.from_key, published = c.published, paused_until = c.paused_until,
-        added = c.added, replaced = c.replaced, deleted = c.deleted, bytes = c.bytes, conflicts = c.conflicts
+        added = c.added, replaced = c.replaced, deleted = c.deleted, bytes = c.bytes, conflicts = c.conflicts,
+        more_bytes = c.more_bytes, more_objects = c.more_objects, refusal = c.refusal
     where change_id = p_change;
     return true;
 end $$;

@@ -84,7 +84,11 @@ public final class RegionalCatalogue implements AutoCloseable {
     }
 
     public RegionalCatalogue(ShardAgeSettings rules) {
-        pool = new ServedDatabase(Schema.REGIONAL, CONNECTIONS);
+        this(rules, new ServedDatabase(Schema.REGIONAL, CONNECTIONS));
+    }
+
+    public RegionalCatalogue(ShardAgeSettings rules, ServedDatabase pool) {
+        this.pool = pool;
         jdbc = JdbcClient.create(pool.dataSource());
         database = new RegionalDatabase(jdbc, new TransactionTemplate(new JdbcTransactionManager(pool.dataSource())));
         BlobSqlParameters parameters = new BlobSqlParameters(rules);

@@ -42,7 +42,8 @@ public record RequestSigner(String region, String accessKey, String secretKey, S
         return sign(new Payload("iam", Hashes.sha256Hex(form)), "POST", uri, headers, now);
     }
 
-    private Map<String, String> sign(Payload payload, String method, URI uri, Map<String, String> headers, Instant now) {
+    private Map<String, String> sign(
+            Payload payload, String method, URI uri, Map<String, String> headers, Instant now) {
         String time = TIME.format(now);
         Map<String, String> all = new TreeMap<>();
         headers.forEach((name, value) -> all.put(name.toLowerCase(Locale.ROOT), value));
@@ -93,12 +94,14 @@ public record RequestSigner(String region, String accessKey, String secretKey, S
     }
 
     /** @param headers in alphabetical order */
-    private String signature(Payload payload, String method, String path, String query, Map<String, String> headers, String time) {
+    private String signature(
+            Payload payload, String method, String path, String query, Map<String, String> headers, String time) {
         StringBuilder canonical = new StringBuilder(method + "\n" + path + "\n" + query + "\n");
         headers.forEach(
                 (name, value) -> canonical.append(name + ":" + value.strip().replaceAll("\\s+", " ") + "\n"));
         canonical.append("\n" + String.join(";", headers.keySet()) + "\n" + payload.hash());
-        String toSign = ALGORITHM + "\n" + time + "\n" + scope(payload, time) + "\n" + Hashes.sha256Hex(canonical.toString());
+        String toSign =
+                ALGORITHM + "\n" + time + "\n" + scope(payload, time) + "\n" + Hashes.sha256Hex(canonical.toString());
         byte[] key = ("AWS4" + secretKey).getBytes(StandardCharsets.UTF_8);
         for (String part : scope(payload, time).split("/", -1)) {
             key = Hashes.hmacSha256(key, part);

@@ -9,6 +9,7 @@ import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PlannedChange;
 import dev.anvil.model.PointInTime;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -63,6 +64,10 @@ final class ChangeMixin {
                 return true;
             });
         } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+                // The change would exceed a quota, and has ended.
+                throw e;
+            }
             throw new ClientFailure(
                     "the change continues on the server, but its progress is not available (" + e.getMessage()
                             + "). `anvil bucket history " + bucket + "` shows its state",

@@ -40,6 +40,8 @@ public final class MinioImport implements AutoCloseable {
     }
 
     /**
+     * What a run has copied, and what is left.
+     *
      * @param users null if they were not copied
      * @param removedInMinio users, access keys and permissions that only Anvil has
      * @param problems settings and buckets that could not be copied

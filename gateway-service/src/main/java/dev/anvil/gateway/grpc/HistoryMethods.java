@@ -61,7 +61,6 @@ import dev.anvil.gateway.auth.HistoryAccess;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
-import dev.anvil.gateway.quota.QuotaGuard;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.gateway.sts.BranchCredentialIssuer;
 import dev.anvil.model.BucketName;
@@ -124,7 +123,6 @@ final class HistoryMethods {
     private final AuthorizingBucketLookup buckets;
     private final Authorizer authorizer;
     private final CatalogueChangeListeners changes;
-    private final QuotaGuard quotas;
     private final BranchCredentialIssuer credentials;
     private final InstantSource clock;
 
@@ -133,14 +131,12 @@ final class HistoryMethods {
             AuthorizingBucketLookup buckets,
             Authorizer authorizer,
             CatalogueChangeListeners changes,
-            QuotaGuard quotas,
             BranchCredentialIssuer credentials,
             InstantSource clock) {
         this.metadata = HistoryServiceGrpc.newBlockingStub(metadata);
         this.buckets = buckets;
         this.authorizer = authorizer;
         this.changes = changes;
-        this.quotas = quotas;
         this.credentials = credentials;
         this.clock = clock;
         add(HistoryServiceGrpc.getGetHistoryMethod(), this::getHistory);
@@ -211,7 +207,6 @@ final class HistoryMethods {
                 require(caller, HistoryAccess.of(OBJECT_DELETE, selection.in(target)));
             } else {
                 requireObjectsOfOtherTenants(caller, source);
-                quotas.admit(target, 1, 1);
             }
         }
         return forward(
@@ -249,7 +244,6 @@ final class HistoryMethods {
             requireObjectsOfOtherTenants(caller, branch);
             require(caller, HistoryAccess.toWrite(allKeys(target)));
             require(caller, HistoryAccess.of(OBJECT_DELETE, allKeys(target)));
-            quotas.admit(target, 1, 1);
         }
         return forward(
                 caller,

@@ -23,7 +23,6 @@ import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.memory.LargeMemory;
 import dev.anvil.gateway.memory.MemoryGateway;
-import dev.anvil.gateway.quota.QuotaGuard;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.sts.BranchCredentialIssuer;
 import dev.anvil.model.AdminRole;
@@ -72,7 +71,6 @@ class HistoryMethodsTest {
             new AuthorizingBucketLookup(gateway.buckets, gateway.part(Authorizer.class), MemoryGateway.REGION),
             gateway.part(Authorizer.class),
             new CatalogueChangeListeners(List.of()),
-            gateway.part(QuotaGuard.class),
             new BranchCredentialIssuer(tokens, gateway.clock),
             gateway.clock);
 
@@ -238,6 +236,18 @@ class HistoryMethodsTest {
 
         assertThatThrownBy(() -> call(caller, "CreateBranch", request))
                 .hasMessageContaining("s3:PutBucketOwnershipControls");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"photos/secret/*, 200", "*/secret/*, 403"})
+    void denialCoversTheBranchOfAnotherUserOnlyIfItsResourceMatchesTheNameOfTheBranch(String resource, int status) {
+        gateway.send("PUT", "/draft/secret/a", "as inherited from photos");
+        ApiCaller restricted = user(policy(ALLOW_ALL, statement("Deny", "s3:GetObject", resource)), null, null);
+
+        assertThat(allows(restricted, "CreateBranch", "bucket: 'photos' branch: 'draft'"))
+                .isFalse();
+        assertThat(gateway.as(restricted.app()).send("GET", "/draft/secret/a").status())
+                .isEqualTo(status);
     }
 
     @Test

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the size of the added objects and of those that replace others
  * @param conflicts the first keys with a conflict
  * @param published when the change became visible
+ * @param refusal the message if the change would exceed a quota
  */
 public record BucketChange(
         UUID id,
@@ -26,7 +27,8 @@ public record BucketChange(
         long deleted,
         long bytes,
         List<String> conflicts,
-        @Nullable Instant published) {
+        @Nullable Instant published,
+        @Nullable String refusal) {
     /** Named as in the table and in the contract. */
     public enum Kind {
         RESTORE,
@@ -59,6 +61,7 @@ public record BucketChange(
                 row.getLong("deleted"),
                 row.getLong("bytes"),
                 List.of((String[]) row.getArray("conflicts").getArray()),
-                SqlValues.instantOrNull(row, "published"));
+                SqlValues.instantOrNull(row, "published"),
+                row.getString("refusal"));
     }
 }

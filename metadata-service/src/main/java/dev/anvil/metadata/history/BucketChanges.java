@@ -7,6 +7,7 @@ import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.object.VersionProtectionCodec;
 import dev.anvil.model.BucketId;
+import dev.anvil.model.Quota;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,20 +90,29 @@ public final class BucketChanges {
                         }));
     }
 
+    /** Starts a change for which no quota has to be checked. */
+    public UUID start(BucketChangeRequest request, @Nullable Retention retention) {
+        return start(request, retention, Quota.NONE);
+    }
+
     /**
      * Starts a change and returns its id. A bucket has one change at a time, so this helps another one to end.
      *
      * @param retention that of the versions that the change creates
+     * @param limit the change is refused if it would raise the usage of the bucket beyond it
      */
-    public UUID start(BucketChangeRequest request, @Nullable Retention retention) {
-        TimeLimit limit = TimeLimit.of(WAIT_FOR_OTHER_CHANGE);
+    public UUID start(BucketChangeRequest request, @Nullable Retention retention, Quota limit) {
+        TimeLimit wait = TimeLimit.of(WAIT_FOR_OTHER_CHANGE);
         do {
             Optional<UUID> started = inTurn(
                     steps,
-                    jdbc -> jdbc.sql("select start_change(?, ?, ?, ?, ?, ?, ?, ?::smallint, ?::timestamptz)")
+                    jdbc -> jdbc.sql(
+                                    "select start_change(?, ?, ?, ?, ?, ?, ?, ?::smallint, ?::timestamptz, ?::bigint, ?::bigint)")
                             .params(request.parameters())
                             .param(retention == null ? null : VersionProtectionCodec.number(retention.mode()))
                             .param(retention == null ? null : SqlValues.timestamp(retention.until()))
+                            .param(limit.bytes())
+                            .param(limit.objects())
                             .query(UUID.class)
                             .optional());
             if (started.isPresent()) {
@@ -112,17 +122,20 @@ public final class BucketChanges {
                     .filter(BucketChange::isRunning)
                     .map(BucketChange::id)
                     .toList());
-        } while (!limit.isReached());
+        } while (!wait.isReached());
         throw RefusalReason.CONFLICT.failure("another restore or merge of the bucket is running: try again later");
     }
 
-    /** Works on a change until it has ended or the time is over, and returns its state. */
+    /** Works on a change until it has ended or the time is over, and returns its state. Throws if it was refused. */
     public BucketChange await(BucketId bucket, UUID id, Duration time) {
         TimeLimit limit = TimeLimit.of(time);
         BucketChange change = get(bucket, id);
         while (change.isRunning() && !limit.isReached()) {
             advanceOrPause(List.of(id));
             change = get(bucket, id);
+        }
+        if (change.refusal() != null && !change.isRunning()) {
+            throw RefusalReason.QUOTA_EXCEEDED.failure(change.refusal());
         }
         return change;
     }

@@ -14,11 +14,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Shortens the history of buckets that exceed a quota with it. Gateways do not count history that can be deleted, so it
- * is never the reason for which a write is refused.
+ * Applies quotas to restores and merges, and shortens the history of buckets that exceed a quota with it. History that
+ * can be deleted is never the reason for which a write is refused.
  */
 @Component
 @ConditionalOnGlobalDatabase
@@ -45,10 +46,32 @@ public final class HistoryQuotas {
         this.region = region;
     }
 
+    /** Returns the usage that the bucket may reach, by its quota and by what other buckets leave of the tenant's. */
+    public Quota limitOf(Bucket bucket) {
+        Quota own = bucket.quotas().own();
+        Quota shared = bucket.quotas().ofTenant();
+        if (shared.equals(Quota.NONE)) {
+            return own;
+        }
+        BucketUsage others = usage.of(buckets.ofTenant(bucket.tenant()).stream()
+                .filter(other -> !other.id().equals(bucket.id()))
+                .toList());
+        return new Quota(
+                lower(own.bytes(), shared.bytes(), others.bytes() + others.pendingBytes() + others.snapshotBytes()),
+                lower(own.objects(), shared.objects(), others.objects()));
+    }
+
+    private static @Nullable Long lower(@Nullable Long own, @Nullable Long shared, long usedByOthers) {
+        if (shared == null) {
+            return own;
+        }
+        return Math.clamp(shared - usedByOthers, 0L, own == null ? Long.MAX_VALUE : own);
+    }
+
     public void enforce() {
         List<BucketId> order = reported.withHistoryOverQuota(region, BUCKETS_PER_ROUND);
         List<Bucket> exceeding = new ArrayList<>(buckets.find(order));
-        exceeding.sort(Comparator.comparing(bucket -> order.indexOf(bucket.id())));
+        exceeding.sort(Comparator.comparingInt(bucket -> order.indexOf(bucket.id())));
         for (Bucket bucket : exceeding) {
             expiry.dropWhile(
                     bucket.id(),

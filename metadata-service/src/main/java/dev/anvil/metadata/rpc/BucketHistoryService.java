@@ -44,6 +44,7 @@ import dev.anvil.metadata.history.BucketChangeRequest;
 import dev.anvil.metadata.history.BucketChanges;
 import dev.anvil.metadata.history.BucketHistories;
 import dev.anvil.metadata.history.BucketSnapshots;
+import dev.anvil.metadata.history.HistoryQuotas;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
@@ -73,6 +74,7 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
     private final BucketSnapshots snapshots;
     private final Branches branches;
     private final RegionalUsageStore usage;
+    private final HistoryQuotas quotas;
     private final AuditLog audit;
     private final DatabaseSpace space;
 
@@ -83,6 +85,7 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
             BucketSnapshots snapshots,
             Branches branches,
             RegionalUsageStore usage,
+            HistoryQuotas quotas,
             AuditLog audit,
             DatabaseSpace space) {
         this.buckets = buckets;
@@ -91,6 +94,7 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
         this.snapshots = snapshots;
         this.branches = branches;
         this.usage = usage;
+        this.quotas = quotas;
         this.audit = audit;
         this.space = space;
     }
@@ -105,7 +109,9 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
     private History describe(BucketId bucket) {
         History.Builder history = HistoryProtoConverter.message(histories.describe(bucket), usage.of(List.of(bucket)));
         snapshots.schedules(bucket).forEach(schedule -> history.addSchedules(HistoryProtoConverter.message(schedule)));
-        changes.list(bucket).forEach(change -> history.addChanges(HistoryProtoConverter.message(change)));
+        changes.list(bucket).stream()
+                .filter(change -> change.refusal() == null)
+                .forEach(change -> history.addChanges(HistoryProtoConverter.message(change)));
         branches.describe(bucket).ifPresent(branch -> history.setBranch(HistoryProtoConverter.message(branch)));
         return history.build();
     }
@@ -183,7 +189,7 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
                 action,
                 target.name().value(),
                 detail,
-                () -> changes.start(change, HistoryProtoConverter.retention(options)));
+                () -> changes.start(change, HistoryProtoConverter.retention(options), quotas.limitOf(target)));
         return ChangeResponse.newBuilder()
                 .setChange(HistoryProtoConverter.message(changes.await(target.id(), id, CHANGE_WAIT)))
                 .build();

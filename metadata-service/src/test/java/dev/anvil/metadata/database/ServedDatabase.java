@@ -11,7 +11,10 @@ public final class ServedDatabase implements AutoCloseable {
     private final FailFastDataSource pool;
 
     public ServedDatabase(Schema schema, int connections) {
-        String url = TestPostgres.empty().url();
+        this(schema, connections, TestPostgres.empty().url());
+    }
+
+    public ServedDatabase(Schema schema, int connections, String url) {
         DatabaseSettings settings = new DatabaseSettings(url, "", "", connections, TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT);
         pool = new PostgresPoolFactory(settings, null, InstantSource.system()).open(schema, "GLOBAL_DATABASE_URL", url);
     }

@@ -39,7 +39,10 @@ class VersionedMigrationsTest {
                     "regional/V6__restored_versions.sql",
                     "09b49483b1f22f1a038ed2235901088a4b276b39ba2a327b2d97b02877b02c50"),
             entry("regional/V7__history.sql", "b9d9e5ebd57a4734ff7d67dce58cf022502bb42d1da0c0c4260d3bf2de089213"),
-            entry("regional/V8__rebalancing.sql", "0b87b535e8ebb4ad8130b6ba437d4acec1391ec5125bb8f9d450084cea614261"));
+            entry("regional/V8__rebalancing.sql", "0b87b535e8ebb4ad8130b6ba437d4acec1391ec5125bb8f9d450084cea614261"),
+            entry(
+                    "regional/V9__quotas_of_changes.sql",
+                    "d265b40a440243db685eb0e1df9ebba0a5fa4c4071201336c31e3642361f0e80"));
 
     @Test
     void noMigrationWasEdited() throws IOException {

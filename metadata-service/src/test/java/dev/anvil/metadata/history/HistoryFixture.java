@@ -40,11 +40,21 @@ import java.util.UUID;
 
 /** A catalogue with short methods for its history. Tests tell objects apart by their sizes. */
 final class HistoryFixture implements AutoCloseable {
-    final RegionalCatalogue catalogue = new RegionalCatalogue();
-    final BucketChanges changes = new BucketChanges(catalogue.database, RegionalCatalogue.RULES);
-    final BucketSnapshots snapshots = new BucketSnapshots(catalogue.database, InstantSource.system());
-    final BucketHistories histories =
-            new BucketHistories(catalogue.database, RegionalCatalogue.WITHOUT_HISTORY, RegionalCatalogue.RULES);
+    final RegionalCatalogue catalogue;
+    final BucketChanges changes;
+    final BucketSnapshots snapshots;
+    final BucketHistories histories;
+
+    HistoryFixture() {
+        this(new RegionalCatalogue());
+    }
+
+    HistoryFixture(RegionalCatalogue catalogue) {
+        this.catalogue = catalogue;
+        changes = new BucketChanges(catalogue.database, RegionalCatalogue.RULES);
+        snapshots = new BucketSnapshots(catalogue.database, InstantSource.system());
+        histories = new BucketHistories(catalogue.database, RegionalCatalogue.WITHOUT_HISTORY, RegionalCatalogue.RULES);
+    }
 
     /** Returns a bucket that keeps its history for a day. */
     BucketId bucket(Versioning versioning) {
@@ -58,6 +68,13 @@ final class HistoryFixture implements AutoCloseable {
         catalogue.database.call(
                 "select create_branch(?, ?, ?)", base.value(), SqlValues.pointInTime(base.at()), branch.value());
         return branch;
+    }
+
+    /** Returns a bucket for the files of an archive. */
+    BucketId stagingBucket() {
+        BucketId staging = BucketId.create();
+        catalogue.database.call("select create_staging_bucket(?)", staging.value());
+        return staging;
     }
 
     void discard(BucketId branch) {

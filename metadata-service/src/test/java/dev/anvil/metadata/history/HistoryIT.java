@@ -17,6 +17,7 @@ import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
+import dev.anvil.model.Quota;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Duration;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Examples of what the history does. {@link HistoryModelIT} combines its operations at random. */
@@ -325,6 +327,75 @@ class HistoryIT {
     }
 
     @Test
+    void overwritesByAnArchiveAreAMassDeletion() {
+        BucketId archive = HISTORY.stagingBucket();
+        for (int i = 0; i < 120; i++) {
+            CATALOGUE.put(bucket, "k" + i, 1);
+            CATALOGUE.put(archive, "k" + (i + 10), 2);
+        }
+
+        HISTORY.run(BucketChangeRequest.extract(bucket, archive));
+
+        BucketHistories.MassDeletion deletion = Objects.requireNonNull(massDeletion());
+        assertThat(deletion.objects()).isEqualTo(110);
+        assertThat(HISTORY.sizes(bucket.at(PointInTime.Time.justBefore(deletion.started())))
+                        .values())
+                .hasSize(120)
+                .containsOnly(1L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "OFF, 140, 4, true",
+        "OFF, 139, , false",
+        "OFF, , 3, false",
+        "ENABLED, 240, 4, true",
+        "ENABLED, 239, , false"
+    })
+    void aMergeIsRefusedIfItWouldExceedTheQuota(
+            Versioning versioning, @Nullable Long bytes, @Nullable Long objects, boolean fits) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        CATALOGUE.put(bucket, "replaced", 60);
+        CATALOGUE.put(bucket, "deleted", 40);
+        BucketId branch = HISTORY.branch(bucket);
+        CATALOGUE.put(branch, "replaced", 100);
+        CATALOGUE.put(branch, "added", 30);
+        CATALOGUE.put(branch, "empty", 0);
+        CATALOGUE.delete(branch, "deleted");
+        UUID change = HISTORY.changes.start(
+                BucketChangeRequest.merge(bucket, branch, false), null, new Quota(bytes, objects));
+        CATALOGUE.put(bucket, "meanwhile", 10);
+        Map<String, Long> before = HISTORY.sizes(bucket);
+
+        if (fits) {
+            var _ = HISTORY.changes.await(bucket, change, Duration.ofMinutes(1));
+            assertThat(usage(bucket))
+                    .extracting(BucketUsage::bytes, BucketUsage::objects)
+                    .containsExactly(bytes, objects);
+        } else {
+            refused(RefusalReason.QUOTA_EXCEEDED, () -> HISTORY.changes.await(bucket, change, Duration.ofMinutes(1)));
+            assertThat(HISTORY.sizes(bucket)).isEqualTo(before);
+            assertThat(HISTORY.run(BucketChangeRequest.merge(bucket, branch, false))
+                            .added())
+                    .as("a later merge without a quota")
+                    .isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aRestoreThatAddsNothingIsAcceptedBeyondTheQuota() {
+        CATALOGUE.put(bucket, "k", 10);
+        BucketId past = HISTORY.now(bucket);
+        CATALOGUE.put(bucket, "k", 11);
+
+        UUID change =
+                HISTORY.changes.start(BucketChangeRequest.restore(bucket, past, "", false), null, new Quota(0L, 0L));
+
+        assertThat(HISTORY.changes.await(bucket, change, Duration.ofMinutes(1)).replaced())
+                .isEqualTo(1);
+    }
+
+    @Test
     void theUsualRateOfDeletionsIsNotReported() {
         CATALOGUE
                 .jdbc
@@ -343,6 +414,10 @@ class HistoryIT {
     }
 
     private BucketUsage usage() {
+        return usage(bucket);
+    }
+
+    private static BucketUsage usage(BucketId bucket) {
         return CATALOGUE.usage.of(List.of(bucket));
     }
 

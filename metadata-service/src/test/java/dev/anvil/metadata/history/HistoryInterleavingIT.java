@@ -16,6 +16,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Operations that consist of several transactions, with other operations between those in a fixed order. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -95,6 +97,30 @@ class HistoryInterleavingIT {
 
         assertThat(catalogue.get(bucket, "key", replaced).size()).isEqualTo(2);
         assertThat(catalogue.get(bucket, "key", restored).size()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void anArchiveAndAMergeThatOverwritesReplaceWhatChangedWhileTheyWerePrepared(Versioning versioning) {
+        BucketId bucket = history.bucket(versioning);
+        catalogue.put(bucket, "tagged", 1);
+        long size = 1;
+        for (BucketChangeRequest request : List.of(
+                BucketChangeRequest.extract(bucket, history.stagingBucket()),
+                BucketChangeRequest.merge(bucket, history.branch(bucket), true))) {
+            size++;
+            catalogue.put(request.source(), "tagged", size);
+            catalogue.put(request.source(), "written", size);
+            UUID change = history.changes.start(request, null);
+            history.tag(bucket, "tagged", "later");
+            catalogue.put(bucket, "written", 9);
+
+            var _ = history.changes.await(bucket, change, Duration.ofMinutes(1));
+
+            assertThat(history.sizes(bucket))
+                    .as("%s", request.kind())
+                    .isEqualTo(Map.of("tagged", size, "written", size));
+        }
     }
 
     @Test

@@ -289,7 +289,7 @@ class HistoryModelIT {
                 boolean kept = written.contains(key)
                         || (change.differed().contains(key)
                                 && shown(bucket.id, key).equals(shown(before.get(key))));
-                if (!kept) {
+                if (!kept || (change.overwrite() && change.mergedBranch() != null)) {
                     bucket.write(key, content.orElse(null));
                 }
             });

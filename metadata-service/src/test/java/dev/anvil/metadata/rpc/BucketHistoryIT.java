@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Duration;
 import dev.anvil.api.v1.Branch;
+import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.CreateBranchRequest;
 import dev.anvil.api.v1.DeleteBranchRequest;
 import dev.anvil.api.v1.DeletedBucket;
+import dev.anvil.api.v1.GetChangeRequest;
 import dev.anvil.api.v1.GetHistoryRequest;
 import dev.anvil.api.v1.HistoryServiceGrpc;
 import dev.anvil.api.v1.ListBranchesRequest;
@@ -39,6 +41,7 @@ import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -156,6 +159,45 @@ class BucketHistoryIT {
                                 .build())
                         .getHistoryBytes())
                 .isEqualTo(300);
+    }
+
+    @Test
+    void anUndeletionKeepsToTheQuotasOfTheBucketAndOfItsTenant() {
+        BucketId id = IdBytesConverter.bucket(bucket.getBucketId());
+        BucketId other = IdBytesConverter.bucket(create(branch).getBucketId());
+        service.bean(ObjectCommits.class).commit(RegionalCatalogue.commit(other, "k", 50));
+        service.bean(ObjectCommits.class).commit(RegionalCatalogue.commit(id, "k", 100));
+        service.bean(ObjectDeletions.class)
+                .delete(id, new DeletionRequest(new ObjectKey("k"), null, Preconditions.NONE));
+        UndeleteRequest request =
+                UndeleteRequest.newBuilder().setBucket(name).setTenantId(tenant).build();
+
+        setQuotas(99, 150);
+        assertThat(Refusals.of(() -> undeleteObjects(request)).message()).contains("requested: 100, free: 99");
+        setQuotas(100, 148);
+        assertThat(Refusals.of(() -> undeleteObjects(request)).message()).contains("requested: 100, free: 98");
+        setQuotas(100, 150);
+        assertThat(undeleteObjects(request).getAdded()).isEqualTo(1);
+    }
+
+    private BucketChange undeleteObjects(UndeleteRequest request) {
+        BucketChange change = history.undelete(request).getChange();
+        while (change.getState() == BucketChange.State.PREPARING) {
+            change = history.getChange(GetChangeRequest.newBuilder()
+                    .setBucket(name)
+                    .setTenantId(tenant)
+                    .setChangeId(change.getChangeId())
+                    .build());
+        }
+        return change;
+    }
+
+    private void setQuotas(long ofBucket, long ofTenant) {
+        service.bean(Buckets.class).setQuota(new BucketName(name), new QuotaChange(ofBucket, null));
+        service.database(Schema.GLOBAL)
+                .sql("update tenant set quota_bytes = ? where tenant_id = ?")
+                .params(ofTenant, TenantId.parse(tenant).value())
+                .update();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.anvil.metadata.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.metadata.Invariants;
+import dev.anvil.metadata.database.KillablePostgres;
 import dev.anvil.metadata.linearizability.HistoryRun;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.DescribeCatalogueRequest;
