@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,6 +32,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 /** The commands for the history of buckets, with an S3 client that makes the mistakes and checks the results. */
 @Timeout(300)
 @ExtendWith(SharedUp.class)
+@Tag("processes")
 class HistoryCommandsIT {
     private static final Pattern UNDO = Pattern.compile("to undo this: \\S+ (.*)");
     private static final Pattern EXPORT = Pattern.compile("export (\\w+)='?([^'\\n]*)");

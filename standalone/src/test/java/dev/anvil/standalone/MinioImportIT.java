@@ -44,6 +44,7 @@ import software.amazon.awssdk.services.s3.model.Tag;
 /** Moves from each MinIO on the PATH to Anvil. Skipped if there is none. */
 @ExtendWith(SharedUp.class)
 @Timeout(300)
+@org.junit.jupiter.api.Tag("processes")
 class MinioImportIT {
     private static final int PART = 5 << 20;
 

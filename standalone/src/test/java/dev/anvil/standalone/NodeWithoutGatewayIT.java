@@ -11,10 +11,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Health and metrics of a node are on the same port for all combinations of roles. */
+@Tag("processes")
 class NodeWithoutGatewayIT {
     private static final String[] DRIVES_AND_MEMBER = {"--roles", "storage,membership", "--drives", "2"};
 

@@ -19,12 +19,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the script with another process instead of the instance. This test answers for it. */
 @Timeout(180)
+@Tag("processes")
 class LivenessCheckTest {
     private static final String HEALTHY = "HTTP/1.1 200 \r\n\r\n";
     private static final String NOT_READY = "HTTP/1.1 503 \r\n\r\n";
