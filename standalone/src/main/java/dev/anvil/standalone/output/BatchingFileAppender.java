@@ -1,6 +1,7 @@
 package dev.anvil.standalone.output;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Context;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.util.FileSize;
 import java.io.IOException;
@@ -21,7 +22,8 @@ final class BatchingFileAppender extends RollingFileAppender<ILoggingEvent> {
 
     private final AtomicBoolean flushScheduled = new AtomicBoolean();
 
-    BatchingFileAppender() {
+    BatchingFileAppender(Context context) {
+        setContext(context);
         setImmediateFlush(false);
         setBufferSize(new FileSize(BUFFER_BYTES));
     }

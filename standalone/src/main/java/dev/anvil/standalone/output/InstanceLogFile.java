@@ -111,8 +111,7 @@ public final class InstanceLogFile {
     }
 
     private RollingFileAppender<ILoggingEvent> file(Path file) {
-        RollingFileAppender<ILoggingEvent> appender = new BatchingFileAppender();
-        appender.setContext(context);
+        RollingFileAppender<ILoggingEvent> appender = new BatchingFileAppender(context);
         appender.setFile(file.toString());
         FixedWindowRollingPolicy window = new FixedWindowRollingPolicy();
         window.setContext(context);

@@ -27,7 +27,7 @@ record OnePortMemory(
                         memory.openShare("grpc-calls", MemoryArea.HEAP, 3),
                         memory.openShare("grpc-calls-without-token", MemoryArea.HEAP, 1)),
                 memory.openShare("incomplete-grpc-requests", MemoryArea.DIRECT, 6),
-                memory.openShare("unsent-http2-requests", MemoryArea.DIRECT, 12),
-                memory.openShare("unread-responses", MemoryArea.DIRECT, 14));
+                memory.openShare("unsent-http2-requests", MemoryArea.DIRECT, 10),
+                memory.openShare("unread-responses", MemoryArea.DIRECT, 12));
     }
 }
