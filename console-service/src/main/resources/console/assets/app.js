@@ -112,13 +112,16 @@ function showNotice() {
 
 const localTime = new Intl.DateTimeFormat(undefined, {dateStyle: 'medium', timeStyle: 'short'});
 const localSecond = new Intl.DateTimeFormat(undefined, {dateStyle: 'medium', timeStyle: 'medium'});
+const localClock = new Intl.DateTimeFormat(undefined, {timeStyle: 'medium'});
 const localDay = new Intl.DateTimeFormat(undefined, {dateStyle: 'medium'});
 
 function prepare(root) {
   for (const time of root.querySelectorAll('time[datetime]:not([title])')) {
     time.title = time.textContent;
     const format = time.matches('[data-day]') ? localDay : time.matches('[data-seconds]') ? localSecond : localTime;
-    time.textContent = format.format(new Date(time.dateTime));
+    const date = new Date(time.dateTime);
+    const today = date.toDateString() === new Date().toDateString();
+    time.textContent = (today && time.matches('[data-clock]') ? localClock : format).format(date);
   }
   for (const option of root.querySelectorAll('option[data-time]')) {
     option.textContent = `${localTime.format(new Date(option.dataset.time))}, ${option.dataset.more}`;

@@ -60,7 +60,7 @@ final class QuotaController {
         TenantInfo _ = client.administration(session)
                 .updateTenant(tenant, null, null, new QuotaUpdate(limit(size), limit(objects)));
         Notice.success(response, "Changed the quota");
-        return "redirect:/admin/tenants/{tenant}";
+        return "redirect:/access/tenants";
     }
 
     private static OptionalLong limit(String text) {

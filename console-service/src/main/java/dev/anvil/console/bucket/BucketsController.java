@@ -12,6 +12,8 @@ import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -56,6 +58,13 @@ final class BucketsController {
                 all.stream()
                         .filter(bucket -> bucket.name().contains(query))
                         .limit(MAX_SHOWN)
+                        .toList());
+        Set<String> listed = all.stream().map(BucketEntry::name).collect(Collectors.toSet());
+        model.addAttribute(
+                "folders",
+                buckets.allowedFolders().stream()
+                        .filter(folder -> !folder.prefix().isEmpty() || !listed.contains(folder.bucket()))
+                        .filter(folder -> folder.bucket().contains(query))
                         .toList());
         model.addAttribute("q", q);
         model.addAttribute("many", all.size() > MAX_WITHOUT_SEARCH);

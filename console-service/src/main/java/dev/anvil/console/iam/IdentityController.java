@@ -1,17 +1,16 @@
 package dev.anvil.console.iam;
 
-import dev.anvil.client.XmlResponseElement;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.IamClient;
-import dev.anvil.console.peer.IamClientFactory;
-import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -25,6 +24,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 final class IdentityController {
     /** The size of the tables and of the lists of suggestions. */
     private static final int MAX_SHOWN = 200;
+    /** Each summary of a policy needs a call. */
+    private static final int MAX_SUMMARIES = 30;
 
     /** The policies of the users still decide which of them may assume the role. */
     private static final String TRUST_ACCOUNT = """
@@ -40,37 +41,19 @@ final class IdentityController {
         }\
         """;
 
-    private final IamClientFactory iam;
-    private final PermittedIamActions rights;
-    private final PolicySuggestions suggestions;
-
-    IdentityController(IamClientFactory iam, PermittedIamActions rights, PolicySuggestions suggestions) {
-        this.iam = iam;
-        this.rights = rights;
-        this.suggestions = suggestions;
-    }
-
-    private IdentityClient identities(ConsoleSession session) {
-        return new IdentityClient(iam.as(session));
-    }
-
     @GetMapping("/access")
     String start() {
         return "redirect:/access/users";
     }
 
     @GetMapping("/access/{kinds}")
-    String list(
-            @PathVariable String kinds,
-            @RequestParam(defaultValue = "") String q,
-            ConsoleSession session,
-            Model model) {
+    String list(@PathVariable String kinds, @RequestParam(defaultValue = "") String q, Account account, Model model) {
         IamIdentityType kind = IamIdentityType.of(kinds);
         model.addAttribute("kind", kind);
         model.addAttribute("q", q);
         model.addAttribute("most", MAX_SHOWN);
-        model.addAttribute("may", rights.of(session, PermittedIamActions.ANY_RESOURCE));
-        EmptyIfAccessDenied.get(() -> identities(session).list(kind))
+        model.addAttribute("may", account.may(Account.ANY_RESOURCE));
+        EmptyIfAccessDenied.get(() -> account.identities().list(kind))
                 .ifPresent(all -> model.addAttribute("identities", matching(all, q)));
         return "access/identities";
     }
@@ -85,8 +68,8 @@ final class IdentityController {
 
     /** The rest of a row, which is loaded when the row becomes visible. */
     @GetMapping("/access/{kinds}/{name}/summary")
-    String summary(@PathVariable String kinds, @PathVariable String name, ConsoleSession session, Model model) {
-        IdentityClient identities = identities(session);
+    String summary(@PathVariable String kinds, @PathVariable String name, Account account, Model model) {
+        IdentityClient identities = account.identities();
         if (IamIdentityType.of(kinds) == IamIdentityType.GROUP) {
             model.addAttribute("members", identities.members(name));
             return "access/identities :: group";
@@ -104,12 +87,9 @@ final class IdentityController {
 
     @PostMapping("/access/{kinds}")
     String create(
-            @PathVariable String kinds,
-            @RequestParam String name,
-            ConsoleSession session,
-            HttpServletResponse response) {
+            @PathVariable String kinds, @RequestParam String name, Account account, HttpServletResponse response) {
         IamIdentityType kind = IamIdentityType.of(kinds);
-        IamClient client = iam.as(session);
+        IamClient client = account.iam();
         new IdentityClient(client)
                 .create(kind, name, kind == IamIdentityType.ROLE ? TRUST_ACCOUNT.formatted(client.accountId()) : "");
         Notice.success(response, "Created the " + kind.word() + " " + name);
@@ -117,19 +97,17 @@ final class IdentityController {
     }
 
     @GetMapping("/access/{kinds}/{name}")
-    String show(@PathVariable String kinds, @PathVariable String name, ConsoleSession session, Model model) {
+    String show(@PathVariable String kinds, @PathVariable String name, Account account, Model model) {
         IamIdentityType kind = IamIdentityType.of(kinds);
-        IdentityClient identities = identities(session);
+        IdentityClient identities = account.identities();
         IamIdentityInfo identity = identities.get(kind, name);
         model.addAttribute("identity", identity);
-        model.addAttribute("may", rights.of(session, identity.arn()));
+        model.addAttribute("may", account.may(identity.arn()));
         model.addAttribute("attached", identities.attachedPolicies(kind, name));
-        model.addAttribute("inline", identities.inlinePolicies(kind, name));
+        model.addAttribute("inline", inlinePolicies(identities, kind, name));
         model.addAttribute(
                 "policies",
-                EmptyIfAccessDenied.get(() -> new ManagedPolicyClient(iam.as(session)).list())
-                        .orElse(List.of())
-                        .stream()
+                EmptyIfAccessDenied.get(() -> account.policies().list()).orElse(List.of()).stream()
                         .limit(MAX_SHOWN)
                         .toList());
         if (kind != IamIdentityType.ROLE) {
@@ -145,10 +123,26 @@ final class IdentityController {
                             .toList());
         }
         if (kind == IamIdentityType.USER) {
-            model.addAttribute("keys", identities.keys(name));
+            List<AccessKeyInfo> keys = identities.keys(name);
+            model.addAttribute("keys", keys);
+            // The administration API knows only users with an access key.
+            if (!account.tenant().isEmpty() && !keys.isEmpty()) {
+                model.addAttribute("app", account.administration().app(account.tenant(), name));
+            }
         }
-        suggestions.addTo(model, session);
         return "access/identity";
+    }
+
+    private static List<PolicySummary> inlinePolicies(IdentityClient identities, IamIdentityType kind, String name) {
+        List<PolicySummary> summaries = new ArrayList<>();
+        for (String policy : identities.inlinePolicies(kind, name)) {
+            Optional<String> document = summaries.size() < MAX_SUMMARIES
+                    ? EmptyIfAccessDenied.get(() -> identities.policy(kind, name, policy))
+                    : Optional.empty();
+            summaries.add(document.map(json -> PolicySummary.of(policy, json))
+                    .orElseGet(() -> new PolicySummary(policy, List.of())));
+        }
+        return summaries;
     }
 
     /** @param value what the action refers to: a policy, a group or user, or an access key */
@@ -158,15 +152,16 @@ final class IdentityController {
             @PathVariable String name,
             @RequestParam String action,
             @RequestParam(defaultValue = "") String value,
-            ConsoleSession session,
+            Account account,
             HttpServletResponse response) {
         IamIdentityType kind = IamIdentityType.of(kinds);
-        IdentityClient identities = identities(session);
+        IdentityClient identities = account.identities();
         String group = kind == IamIdentityType.GROUP ? name : value;
         String member = kind == IamIdentityType.GROUP ? value : name;
         switch (action) {
             case "attach" -> identities.attach(kind, name, value);
             case "detach" -> identities.detach(kind, name, value);
+            case "delete-policy" -> identities.deletePolicy(kind, name, value);
             case "limit" -> identities.setPermissionsBoundary(kind, name, value);
             case "join" -> identities.addMember(group, member);
             case "leave" -> identities.removeMember(group, member);
@@ -184,17 +179,5 @@ final class IdentityController {
         }
         Notice.success(response, "Saved");
         return "redirect:/access/{kinds}/{name}";
-    }
-
-    @PostMapping("/access/users/{name}/keys")
-    String createKey(@PathVariable String name, ConsoleSession session, HttpServletResponse response, Model model) {
-        XmlResponseElement key = identities(session).createKey(name);
-        // The address of the form has no page of its own.
-        response.setHeader("HX-Push-Url", "false");
-        model.addAttribute("owner", name);
-        model.addAttribute("accessKeyId", key.text("AccessKeyId"));
-        model.addAttribute("secret", key.text("SecretAccessKey"));
-        model.addAttribute("back", "/access/users/" + name);
-        return "secret";
     }
 }

@@ -1,8 +1,7 @@
 package dev.anvil.console.iam;
 
 import dev.anvil.console.page.Notice;
-import dev.anvil.console.peer.IamClientFactory;
-import dev.anvil.console.session.ConsoleSession;
+import dev.anvil.console.page.ProblemException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -17,19 +16,6 @@ import org.springframework.web.bind.annotation.RequestParam;
 /** The policies that belong to a single user, group or role, and the trust policies of roles. */
 @Controller
 final class IdentityPolicyController {
-    private final IamClientFactory iam;
-    private final PermittedIamActions rights;
-    private final PolicySuggestions suggestions;
-
-    IdentityPolicyController(IamClientFactory iam, PermittedIamActions rights, PolicySuggestions suggestions) {
-        this.iam = iam;
-        this.rights = rights;
-        this.suggestions = suggestions;
-    }
-
-    private IdentityClient identities(ConsoleSession session) {
-        return new IdentityClient(iam.as(session));
-    }
 
     /** @param policy the name of the policy; empty for a new one */
     @GetMapping("/access/{kinds}/{name}/policy")
@@ -37,11 +23,11 @@ final class IdentityPolicyController {
             @PathVariable String kinds,
             @PathVariable String name,
             @RequestParam(defaultValue = "") String policy,
-            ConsoleSession session,
+            Account account,
             Model model) {
         IamIdentityType kind = IamIdentityType.of(kinds);
-        IdentityClient identities = identities(session);
-        Set<String> may = rights.of(session, identities.get(kind, name).arn());
+        IdentityClient identities = account.identities();
+        Set<String> may = account.may(identities.get(kind, name).arn());
         boolean exists = !policy.isEmpty();
         String back = "/access/" + kinds + "/" + name;
         String query = exists ? "?policy=" + URLEncoder.encode(policy, StandardCharsets.UTF_8) : "";
@@ -60,7 +46,6 @@ final class IdentityPolicyController {
                                 + PolicyEditorModel.FILE,
                         may.contains("iam:Put" + kind.title() + "Policy"),
                         exists && may.contains("iam:Delete" + kind.title() + "Policy")));
-        suggestions.addTo(model, session);
         return "access/policy";
     }
 
@@ -70,11 +55,46 @@ final class IdentityPolicyController {
             @PathVariable String name,
             @RequestParam String policy,
             @RequestParam String document,
-            ConsoleSession session,
+            Account account,
             HttpServletResponse response) {
-        identities(session).putPolicy(IamIdentityType.of(kinds), name, policy, document);
+        account.identities().putPolicy(IamIdentityType.of(kinds), name, policy, document);
         Notice.success(response, "Saved the policy");
         return "redirect:/access/{kinds}/{name}";
+    }
+
+    @PostMapping("/access/{kinds}/{name}/grants")
+    String grant(
+            @PathVariable String kinds,
+            @PathVariable String name,
+            @RequestParam Grant.Level level,
+            @RequestParam String bucket,
+            @RequestParam(defaultValue = "") String folder,
+            Account account,
+            HttpServletResponse response) {
+        Grant grant = Grant.of(level, bucket, folder);
+        account.identities().putPolicy(IamIdentityType.of(kinds), name, grant.name(), grant.document());
+        Notice.success(response, name + " may " + grant.text());
+        return "redirect:/access/{kinds}/{name}";
+    }
+
+    /** Shows the policy that the fields of a form result in, while a person fills them in. */
+    @PostMapping("/access/grant-preview")
+    String preview(
+            @RequestParam Grant.Level level,
+            @RequestParam(defaultValue = "") String bucket,
+            @RequestParam(defaultValue = "") String folder,
+            Model model) {
+        model.addAttribute("level", level.name());
+        try {
+            if (!bucket.isBlank()) {
+                model.addAttribute(
+                        "document",
+                        PolicyFormatter.format(Grant.of(level, bucket, folder).document()));
+            }
+        } catch (ProblemException incomplete) {
+            model.addAttribute("mistake", incomplete.problem());
+        }
+        return "access/grant :: preview";
     }
 
     @PostMapping(path = "/access/{kinds}/{name}/policy", params = "delete")
@@ -82,17 +102,17 @@ final class IdentityPolicyController {
             @PathVariable String kinds,
             @PathVariable String name,
             @RequestParam String policy,
-            ConsoleSession session,
+            Account account,
             HttpServletResponse response) {
-        identities(session).deletePolicy(IamIdentityType.of(kinds), name, policy);
+        account.identities().deletePolicy(IamIdentityType.of(kinds), name, policy);
         Notice.success(response, "Deleted the policy");
         return "redirect:/access/{kinds}/{name}";
     }
 
     @GetMapping("/access/roles/{name}/trust")
-    String editTrust(@PathVariable String name, ConsoleSession session, Model model) {
-        IamIdentityInfo role = identities(session).get(IamIdentityType.ROLE, name);
-        Set<String> may = rights.of(session, role.arn());
+    String editTrust(@PathVariable String name, Account account, Model model) {
+        IamIdentityInfo role = account.identities().get(IamIdentityType.ROLE, name);
+        Set<String> may = account.may(role.arn());
         String back = "/access/roles/" + name;
         model.addAttribute("may", may);
         model.addAttribute(
@@ -107,17 +127,13 @@ final class IdentityPolicyController {
                         "aws iam update-assume-role-policy --role-name " + name + PolicyEditorModel.FILE,
                         may.contains("iam:UpdateAssumeRolePolicy"),
                         false));
-        suggestions.addTo(model, session);
         return "access/policy";
     }
 
     @PostMapping("/access/roles/{name}/trust")
     String saveTrust(
-            @PathVariable String name,
-            @RequestParam String document,
-            ConsoleSession session,
-            HttpServletResponse response) {
-        identities(session).updateTrustPolicy(name, document);
+            @PathVariable String name, @RequestParam String document, Account account, HttpServletResponse response) {
+        account.identities().updateTrustPolicy(name, document);
         Notice.success(response, "Saved the trust policy");
         return "redirect:/access/roles/{name}";
     }

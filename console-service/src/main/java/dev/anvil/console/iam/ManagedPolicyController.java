@@ -2,8 +2,6 @@ package dev.anvil.console.iam;
 
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
-import dev.anvil.console.peer.IamClientFactory;
-import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -21,25 +19,11 @@ final class ManagedPolicyController {
     private static final int MAX_SHOWN = 200;
     private static final String LIST = "/access/policies";
 
-    private final IamClientFactory iam;
-    private final PermittedIamActions rights;
-    private final PolicySuggestions suggestions;
-
-    ManagedPolicyController(IamClientFactory iam, PermittedIamActions rights, PolicySuggestions suggestions) {
-        this.iam = iam;
-        this.rights = rights;
-        this.suggestions = suggestions;
-    }
-
-    private ManagedPolicyClient policies(ConsoleSession session) {
-        return new ManagedPolicyClient(iam.as(session));
-    }
-
     @GetMapping(LIST)
-    String list(ConsoleSession session, Model model) {
-        model.addAttribute("may", rights.of(session, PermittedIamActions.ANY_RESOURCE));
+    String list(Account account, Model model) {
+        model.addAttribute("may", account.may(Account.ANY_RESOURCE));
         model.addAttribute("most", MAX_SHOWN);
-        EmptyIfAccessDenied.get(() -> policies(session).list())
+        EmptyIfAccessDenied.get(() -> account.policies().list())
                 .ifPresent(all -> model.addAttribute(
                         "policies",
                         all.stream()
@@ -50,8 +34,8 @@ final class ManagedPolicyController {
     }
 
     @GetMapping("/access/policy")
-    String create(ConsoleSession session, Model model) {
-        Set<String> may = rights.of(session, PermittedIamActions.ANY_RESOURCE);
+    String create(Account account, Model model) {
+        Set<String> may = account.may(Account.ANY_RESOURCE);
         model.addAttribute("may", may);
         model.addAttribute(
                 "page",
@@ -65,15 +49,14 @@ final class ManagedPolicyController {
                         "aws iam create-policy --policy-name NAME" + PolicyEditorModel.FILE,
                         may.contains("iam:CreatePolicy"),
                         false));
-        suggestions.addTo(model, session);
         return "access/policy";
     }
 
     @GetMapping(path = "/access/policy", params = "arn")
-    String edit(@RequestParam String arn, ConsoleSession session, Model model) {
-        ManagedPolicyClient policies = policies(session);
+    String edit(@RequestParam String arn, Account account, Model model) {
+        ManagedPolicyClient policies = account.policies();
         ManagedPolicyInfo policy = policies.get(arn);
-        Set<String> may = rights.of(session, arn);
+        Set<String> may = account.may(arn);
         boolean own = !policy.predefined();
         model.addAttribute("may", may);
         model.addAttribute("users", policies.attachedIdentities(arn));
@@ -92,29 +75,22 @@ final class ManagedPolicyController {
                                 : "aws iam get-policy-version --version-id v1 --policy-arn " + arn,
                         own && may.contains("iam:CreatePolicyVersion"),
                         own && may.contains("iam:DeletePolicy")));
-        suggestions.addTo(model, session);
         return "access/policy";
     }
 
     /** @param policy the name of the new policy */
     @PostMapping("/access/policy")
     String create(
-            @RequestParam String policy,
-            @RequestParam String document,
-            ConsoleSession session,
-            HttpServletResponse response) {
-        policies(session).create(policy, document);
+            @RequestParam String policy, @RequestParam String document, Account account, HttpServletResponse response) {
+        account.policies().create(policy, document);
         Notice.success(response, "Created the policy " + policy);
         return "redirect:" + LIST;
     }
 
     @PostMapping(path = "/access/policy", params = "arn")
     String save(
-            @RequestParam String arn,
-            @RequestParam String document,
-            ConsoleSession session,
-            HttpServletResponse response) {
-        policies(session).update(arn, document);
+            @RequestParam String arn, @RequestParam String document, Account account, HttpServletResponse response) {
+        account.policies().update(arn, document);
         Notice.success(response, "Saved the policy");
         return "redirect:" + LIST;
     }
@@ -122,8 +98,8 @@ final class ManagedPolicyController {
     @PostMapping(
             path = "/access/policy",
             params = {"arn", "delete"})
-    String delete(@RequestParam String arn, ConsoleSession session, HttpServletResponse response) {
-        policies(session).delete(arn);
+    String delete(@RequestParam String arn, Account account, HttpServletResponse response) {
+        account.policies().delete(arn);
         Notice.success(response, "Deleted the policy");
         return "redirect:" + LIST;
     }

@@ -24,7 +24,8 @@ final class PolicyActions {
         String name = action.toLowerCase(Locale.ROOT);
         int wildcard = name.replace('?', '*').indexOf('*');
         Predicate<String> match = wildcard < 0 ? name::equals : known -> known.startsWith(name.substring(0, wildcard));
-        return LOWER_CASE.stream().anyMatch(match);
+        // Policies that were given in the short form can contain this action. It has no effect in others.
+        return name.equals("policy:grant") || LOWER_CASE.stream().anyMatch(match);
     }
 
     private static List<String> read() {

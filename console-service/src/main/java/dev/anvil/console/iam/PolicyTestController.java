@@ -1,8 +1,6 @@
 package dev.anvil.console.iam;
 
-import dev.anvil.console.peer.IamClient;
-import dev.anvil.console.peer.IamClientFactory;
-import dev.anvil.console.session.ConsoleSession;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Controller;
@@ -13,13 +11,6 @@ import org.springframework.web.bind.annotation.RequestParam;
 /** Checks policies that are not saved yet, and simulates requests of identities. */
 @Controller
 final class PolicyTestController {
-    private static final String BUCKETS = "arn:aws:s3:::";
-
-    private final IamClientFactory iam;
-
-    PolicyTestController(IamClientFactory iam) {
-        this.iam = iam;
-    }
 
     /** Finds mistakes while a person writes a policy. */
     @PostMapping("/access/check")
@@ -41,33 +32,35 @@ final class PolicyTestController {
             @RequestParam(defaultValue = "") String document,
             @RequestParam String action,
             @RequestParam String resource,
-            ConsoleSession session,
+            Account account,
             Model model) {
-        IamClient client = iam.as(session);
-        String target = resource.startsWith("arn:") || resource.equals("*") ? resource : BUCKETS + resource;
-        String arguments = " --action-names " + action + " --resource-arns '" + target + "'";
-        if (arn.isEmpty()) {
-            model.addAttribute(
-                    "answer",
-                    PolicySimulationResult.of(client.call(
-                            "SimulateCustomPolicy",
-                            Map.of(
-                                    "PolicyInputList.member.1", document,
-                                    "ActionNames.member.1", action,
-                                    "ResourceArns.member.1", target))));
-            model.addAttribute(
-                    "command", "aws iam simulate-custom-policy --policy-input-list file://policy.json" + arguments);
-        } else {
-            model.addAttribute(
-                    "answer",
-                    PolicySimulationResult.of(client.call(
-                            "SimulatePrincipalPolicy",
-                            Map.of(
-                                    "PolicySourceArn", arn,
-                                    "ActionNames.member.1", action,
-                                    "ResourceArns.member.1", target))));
-            model.addAttribute("command", "aws iam simulate-principal-policy --policy-source-arn " + arn + arguments);
+        String target = resource.startsWith("arn:") || resource.equals("*") ? resource : PolicyDraft.ARN + resource;
+        Map<String, String> parameters = new HashMap<>();
+        String context = "";
+        int slash = target.indexOf('/');
+        if (action.startsWith("s3:ListBucket") && slash >= 0) {
+            // The resource of a listing is the bucket, and the folder is a condition.
+            String prefix = target.substring(slash + 1);
+            target = target.substring(0, slash);
+            parameters.put("ContextEntries.member.1.ContextKeyName", "s3:prefix");
+            parameters.put("ContextEntries.member.1.ContextKeyValues.member.1", prefix);
+            context = " --context-entries 'ContextKeyName=s3:prefix,ContextKeyType=string,ContextKeyValues=" + prefix
+                    + "'";
         }
+        parameters.put("ActionNames.member.1", action);
+        parameters.put("ResourceArns.member.1", target);
+        boolean custom = arn.isEmpty();
+        parameters.put(custom ? "PolicyInputList.member.1" : "PolicySourceArn", custom ? document : arn);
+        model.addAttribute(
+                "answer",
+                PolicySimulationResult.of(
+                        account.iam().call(custom ? "SimulateCustomPolicy" : "SimulatePrincipalPolicy", parameters)));
+        model.addAttribute(
+                "command",
+                (custom
+                                ? "aws iam simulate-custom-policy --policy-input-list file://policy.json"
+                                : "aws iam simulate-principal-policy --policy-source-arn " + arn)
+                        + " --action-names " + action + " --resource-arns '" + target + "'" + context);
         return "access/simulation :: answer";
     }
 }

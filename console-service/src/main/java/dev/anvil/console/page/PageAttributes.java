@@ -39,6 +39,10 @@ final class PageAttributes extends OncePerRequestFilter {
             return client.getObject().role(session) != AppAdminRole.NONE;
         }
 
+        public Set<String> sections() {
+            return client.getObject().sections(session);
+        }
+
         /** Returns whether the person may change something on the administration pages. */
         public boolean superAdministrator() {
             return client.getObject().role(session) == AppAdminRole.SUPER_ADMIN;

@@ -1,82 +1,26 @@
 package dev.anvil.console.peer;
 
 import dev.anvil.client.XmlResponseElement;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import software.amazon.awssdk.auth.credentials.AwsCredentials;
-import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
-import software.amazon.awssdk.awscore.exception.AwsServiceException;
-import software.amazon.awssdk.core.exception.SdkClientException;
-import software.amazon.awssdk.http.ContentStreamProvider;
-import software.amazon.awssdk.http.HttpExecuteRequest;
-import software.amazon.awssdk.http.HttpExecuteResponse;
-import software.amazon.awssdk.http.SdkHttpClient;
-import software.amazon.awssdk.http.SdkHttpMethod;
-import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
-import software.amazon.awssdk.http.auth.spi.signer.SignedRequest;
 
 /**
  * Calls the actions of IAM by name, with text parameters and a result in XML. With the SDK's client, which has a method
  * for each action, users, groups and roles could not share code.
  */
-public final class IamClient {
-    private static final AwsV4HttpSigner SIGNER = AwsV4HttpSigner.create();
-    private static final int MAX_BYTES = 8 << 20;
-    private static final String PAGE_SIZE = "1000";
+public interface IamClient {
+    /** Executes an action and returns its result. Throws an exception of the SDK or of gRPC if IAM refuses it. */
+    XmlResponseElement call(String action, Map<String, String> parameters);
 
-    private final SdkHttpClient httpClient;
-    private final GatewaySettings gateway;
-    private final AwsCredentials credentials;
-
-    IamClient(SdkHttpClient httpClient, GatewaySettings gateway, AwsCredentials credentials) {
-        this.httpClient = httpClient;
-        this.gateway = gateway;
-        this.credentials = credentials;
-    }
-
-    /** Executes an action and returns its result. Throws {@link AwsServiceException} if IAM refuses it. */
-    public XmlResponseElement call(String action, Map<String, String> parameters) {
-        return call("iam", action, parameters);
-    }
-
-    /** Returns the id of the person's account, which every caller may know. */
-    public String accountId() {
-        return call("sts", "GetCallerIdentity", Map.of()).text("Account");
-    }
-
-    private XmlResponseElement call(String service, String action, Map<String, String> parameters) {
-        Map<String, String> all = new HashMap<>(parameters);
-        all.put("Action", action);
-        String form = all.entrySet().stream()
-                .map(pair -> encode(pair.getKey()) + "=" + encode(pair.getValue()))
-                .collect(Collectors.joining("&"));
-        try {
-            HttpExecuteResponse response =
-                    httpClient.prepareRequest(sign(service, form)).call();
-            XmlResponseElement document = XmlResponseElement.parse(read(response));
-            if (!response.httpResponse().isSuccessful()) {
-                throw toException(response.httpResponse().statusCode(), document.child("Error"));
-            }
-            return document.child(action + "Result");
-        } catch (IOException e) {
-            throw SdkClientException.create("IAM does not answer", e);
-        }
-    }
+    String accountId();
 
     /** Returns all items of a list, whose pages are requested one after the other. */
-    public List<XmlResponseElement> list(String action, String element, Map<String, String> parameters) {
+    default List<XmlResponseElement> list(String action, String element, Map<String, String> parameters) {
         List<XmlResponseElement> items = new ArrayList<>();
         Map<String, String> page = new HashMap<>(parameters);
-        page.put("MaxItems", PAGE_SIZE);
+        page.put("MaxItems", "1000");
         XmlResponseElement result;
         do {
             result = call(action, page);
@@ -84,46 +28,5 @@ public final class IamClient {
             page.put("Marker", result.text("Marker"));
         } while (result.text("IsTruncated").equals("true"));
         return items;
-    }
-
-    private static String encode(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
-    }
-
-    private HttpExecuteRequest sign(String service, String form) {
-        SignedRequest signed = SIGNER.sign(sign -> sign.identity(credentials)
-                .request(SdkHttpRequest.builder()
-                        .method(SdkHttpMethod.POST)
-                        .uri(URI.create(gateway.s3Endpoint()).resolve("/"))
-                        .putHeader("Content-Type", "application/x-www-form-urlencoded; charset=utf-8")
-                        .putHeader("Content-Length", Integer.toString(form.length()))
-                        .build())
-                .payload(ContentStreamProvider.fromUtf8String(form))
-                .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)
-                .putProperty(AwsV4HttpSigner.REGION_NAME, gateway.region()));
-        return HttpExecuteRequest.builder()
-                .request(signed.request())
-                .contentStreamProvider(signed.payload().orElseThrow())
-                .build();
-    }
-
-    private static byte[] read(HttpExecuteResponse response) throws IOException {
-        try (InputStream body = response.responseBody().orElseThrow(() -> new IOException("the response is empty"))) {
-            byte[] bytes = body.readNBytes(MAX_BYTES + 1);
-            if (bytes.length > MAX_BYTES) {
-                throw new IOException("the response has more than " + MAX_BYTES + " bytes");
-            }
-            return bytes;
-        }
-    }
-
-    private static RuntimeException toException(int status, XmlResponseElement error) {
-        return AwsServiceException.builder()
-                .statusCode(status)
-                .awsErrorDetails(AwsErrorDetails.builder()
-                        .errorCode(error.text("Code"))
-                        .errorMessage(error.text("Message"))
-                        .build())
-                .build();
     }
 }

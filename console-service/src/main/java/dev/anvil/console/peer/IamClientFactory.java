@@ -1,6 +1,9 @@
 package dev.anvil.console.peer;
 
+import dev.anvil.client.AdminServiceClient;
+import dev.anvil.client.XmlResponseElement;
 import dev.anvil.console.session.ConsoleSession;
+import java.util.Map;
 import org.springframework.stereotype.Component;
 import software.amazon.awssdk.http.SdkHttpClient;
 
@@ -16,6 +19,21 @@ public final class IamClientFactory {
     }
 
     public IamClient as(ConsoleSession session) {
-        return new IamClient(httpClient, gateway, S3ClientFactory.credentials(session));
+        return new SignedIamClient(httpClient, gateway, S3ClientFactory.credentials(session));
+    }
+
+    /** Returns IAM of any tenant, for administrators of the installation. */
+    public static IamClient of(AdminServiceClient administration, String tenant) {
+        return new IamClient() {
+            @Override
+            public XmlResponseElement call(String action, Map<String, String> parameters) {
+                return administration.callIam(tenant, action, parameters);
+            }
+
+            @Override
+            public String accountId() {
+                return administration.tenant(tenant).accountId();
+            }
+        };
     }
 }

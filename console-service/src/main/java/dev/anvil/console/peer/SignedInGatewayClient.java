@@ -6,6 +6,8 @@ import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.BucketServiceClient;
 import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.RequestFilter;
+import dev.anvil.client.RequestInfo;
 import dev.anvil.client.history.BucketHistory;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -17,8 +19,10 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Calls the gRPC API of the gateways with the credentials of the signed-in person. All sessions share a connection;
@@ -35,6 +39,13 @@ public final class SignedInGatewayClient implements CredentialCheck, AutoCloseab
             Status.Code.PERMISSION_DENIED,
             Status.Code.INVALID_ARGUMENT,
             Status.Code.NOT_FOUND);
+
+    private static final Map<String, String> SECTIONS = Map.of(
+            "iam:ListUsers", "access",
+            "iam:ListGroups", "access",
+            "iam:ListRoles", "access",
+            "iam:ListPolicies", "access",
+            "anvil:ListRequests", "requests");
 
     private final GatewayConnection connection;
     private final Cache<Credentials, GatewayConnection> sessions;
@@ -78,6 +89,26 @@ public final class SignedInGatewayClient implements CredentialCheck, AutoCloseab
      */
     public Set<String> allowed(ConsoleSession session, Collection<String> actions, String resource) {
         return connectionOf(session).allowed(actions, resource);
+    }
+
+    /** Returns the recent requests of the person's own tenant. */
+    public List<RequestInfo> requests(ConsoleSession session, RequestFilter filter) {
+        return connectionOf(session).requests(filter);
+    }
+
+    /** Returns which of the pages "access" and "requests" the person can use. */
+    public Set<String> sections(ConsoleSession session) {
+        if (role(session) != AppAdminRole.NONE) {
+            return Set.copyOf(SECTIONS.values());
+        }
+        try {
+            return allowed(session, SECTIONS.keySet(), "arn:aws:iam::*").stream()
+                    .map(SECTIONS::get)
+                    .collect(Collectors.toSet());
+        } catch (StatusRuntimeException _) {
+            // The page that reports the failure has the menu too.
+            return Set.of();
+        }
     }
 
     /** Returns what the person may do on the administration pages. */

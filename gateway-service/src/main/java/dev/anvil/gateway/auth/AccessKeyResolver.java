@@ -10,7 +10,6 @@ import dev.anvil.gateway.catalogue.Role;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.model.AppId;
 import dev.anvil.model.AppPolicy;
-import dev.anvil.policy.AppPolicyTranslator;
 import dev.anvil.policy.EffectivePermissions;
 import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.policy.Policy;
@@ -37,7 +36,6 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
     private final CredentialDirectory credentials;
     private final RoleDirectory roles;
     private final SessionTokens tokens;
-    private final AppPolicyTranslator policyTranslator;
 
     /**
      * Weak keys: an entry is removed when the credential that it was created from is no longer used. Soft values: the
@@ -47,7 +45,7 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
             Caffeine.newBuilder().weakKeys().softValues().build(this::loadUser);
 
     private final LoadingCache<Role, EffectivePermissions> rolePermissions =
-            Caffeine.newBuilder().weakKeys().softValues().build(role -> permissions(role.policies(), List.of()));
+            Caffeine.newBuilder().weakKeys().softValues().build(role -> permissions(role.policies()));
 
     private final LoadingCache<StsSession, SessionState> sessions = Caffeine.newBuilder()
             .weakKeys()
@@ -71,15 +69,10 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
         }
     }
 
-    public AccessKeyResolver(
-            CredentialDirectory credentials,
-            RoleDirectory roles,
-            SessionTokens tokens,
-            AppPolicyTranslator policyTranslator) {
+    public AccessKeyResolver(CredentialDirectory credentials, RoleDirectory roles, SessionTokens tokens) {
         this.credentials = credentials;
         this.roles = roles;
         this.tokens = tokens;
-        this.policyTranslator = policyTranslator;
     }
 
     @Override
@@ -117,7 +110,7 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
                 user.arn(),
                 user.userId(),
                 false,
-                permissions(PrincipalPolicies.NONE, scopes),
+                permissions(PrincipalPolicies.of(scopes)),
                 user.principal(),
                 user.tags(),
                 user.session());
@@ -205,8 +198,7 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
     private Caller.App loadUser(Credential credential) {
         IamUser user = credential.user();
         Tenant tenant = credential.tenant();
-        EffectivePermissions permissions =
-                user.root() ? EffectivePermissions.ROOT : permissions(user.policies(), credential.grants());
+        EffectivePermissions permissions = user.root() ? EffectivePermissions.ROOT : permissions(user.policies());
         String policy = credential.policy();
         return new Caller.App(
                 credential.app(),
@@ -223,11 +215,8 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
     }
 
     /** Returns the permissions that these policies grant, without those of a session. */
-    public EffectivePermissions permissions(PrincipalPolicies documents, List<AppPolicy> appPolicies) {
+    public EffectivePermissions permissions(PrincipalPolicies documents) {
         List<Policy> policies = new ArrayList<>();
-        for (AppPolicy appPolicy : appPolicies) {
-            policies.add(policyTranslator.translate(appPolicy.action(), appPolicy.resource()));
-        }
         for (PrincipalPolicies.Named policy : documents.policies()) {
             policies.add(parse(policy.name(), policy.document()));
         }

@@ -4,7 +4,6 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclPermission;
 import dev.anvil.gateway.catalogue.ParsedBucketSettingsCache;
-import dev.anvil.policy.AppPolicyTranslator;
 import dev.anvil.policy.CachedConditionKeys;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.policy.DecisionReason;
@@ -27,6 +26,9 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public final class Authorizer {
+    private static final DecisionReason NOT_PUBLIC =
+            DecisionReason.of("the request has no signature, and the bucket does not allow this to everyone");
+
     private final ParsedBucketSettingsCache<BucketAccessControl> accessControls =
             new ParsedBucketSettingsCache<>(BucketAccessControl::of);
 
@@ -37,6 +39,39 @@ public final class Authorizer {
     public AuthorizationResult explain(AuthorizationRequest request) {
         Bucket bucket = bucketOf(request.resource());
         return bucket == null ? evaluateCallerPolicies(request) : evaluateInBucket(request, bucket);
+    }
+
+    /** Describes a request that {@link #explain} has not allowed. */
+    public Denial denial(AuthorizationRequest request, AuthorizationResult result) {
+        String action = request.requirement().policyAction();
+        DecisionReason reason = result.reason();
+        boolean implicit = reason.equals(PolicyResult.NO_MATCH.reason());
+        if (!(request.caller() instanceof Caller.App app)) {
+            return new Denial(action, request.resource(), implicit ? NOT_PUBLIC : reason, false);
+        }
+        if (!isWithinTenant(app, request.resource())) {
+            return new Denial(action, request.resource(), reason, false);
+        }
+        if (implicit
+                && !app.permissions()
+                        .limitsAllow(policyRequest(request, CachedConditionKeys.of(request.conditionKeys())))) {
+            return new Denial(action, request.resource(), PolicyResult.OUTSIDE_LIMITS.reason(), false);
+        }
+        return new Denial(action, request.resource(), reason, implicit);
+    }
+
+    /** Describes an action that {@link #allows(Caller, RequiredPermission, Resource, ConditionContext)} has refused. */
+    public Denial denial(
+            Caller caller, RequiredPermission requirement, Resource resource, ConditionContext conditionKeys) {
+        AuthorizationRequest request = new AuthorizationRequest(
+                caller,
+                requirement,
+                resource,
+                caller instanceof Caller.App app ? conditions(app, resource, conditionKeys) : conditionKeys);
+        AuthorizationResult result = explain(request);
+        return denial(
+                request,
+                result.decision() == AuthorizationDecision.ALLOWED ? AuthorizationResult.NO_PERMISSION : result);
     }
 
     /**
@@ -170,7 +205,7 @@ public final class Authorizer {
         return caller instanceof Caller.App app && bucket.isOwnedBy(app.tenant().id());
     }
 
-    private static boolean isWithinTenant(Caller.App app, Resource resource) {
+    static boolean isWithinTenant(Caller.App app, Resource resource) {
         Bucket bucket = bucketOf(resource);
         return bucket == null || isBucketOwner(app, bucket);
     }
@@ -189,22 +224,19 @@ public final class Authorizer {
 
     static String arnOf(Resource resource) {
         return switch (resource) {
-            case Resource.Account _ -> AppPolicyTranslator.ACCOUNT;
-            case Resource.NewBucket newBucket ->
-                AppPolicyTranslator.ARN + newBucket.name().value();
+            case Resource.Account _ -> Resource.ARN + "*";
+            case Resource.NewBucket newBucket -> Resource.ARN + newBucket.name().value();
             case Resource.OfBucket target ->
-                AppPolicyTranslator.ARN + target.bucket().name().value();
+                Resource.ARN + target.bucket().name().value();
             case Resource.OfPrefix prefix ->
-                AppPolicyTranslator.ARN + prefix.bucket().name().value();
+                Resource.ARN + prefix.bucket().name().value();
             case Resource.OfObject object ->
-                AppPolicyTranslator.ARN + object.bucket().name().value() + "/"
+                Resource.ARN + object.bucket().name().value() + "/"
                         + object.key().value();
             case Resource.OfSomeKey someKey ->
-                AppPolicyTranslator.ARN + someKey.bucket().name().value() + "/";
-            case Resource.OfAllKeys keys ->
-                AppPolicyTranslator.ARN + keys.bucket().name() + "/" + keys.prefix();
-            case Resource.OfPrefixAsKey prefix ->
-                AppPolicyTranslator.ARN + prefix.bucket().name() + "/" + prefix.prefix();
+                Resource.ARN + someKey.bucket().name().value() + "/";
+            case Resource.OfAllKeys keys -> Resource.ARN + keys.bucket().name() + "/" + keys.prefix();
+            case Resource.OfPrefixAsKey prefix -> Resource.ARN + prefix.bucket().name() + "/" + prefix.prefix();
         };
     }
 

@@ -6,6 +6,9 @@ import dev.anvil.model.ObjectKey;
 
 /** The resource of an action. */
 public sealed interface Resource {
+    /** The beginning of the ARNs of buckets and objects. */
+    String ARN = "arn:aws:s3:::";
+
     /** The account of the tenant, for example for listing its buckets. */
     record Account() implements Resource {}
 

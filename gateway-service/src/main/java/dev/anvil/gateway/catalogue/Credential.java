@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * An app with the data to verify its signatures and to authorize it. Must not be logged, because it contains the
  * secret.
  *
+ * @param grants the short forms of those of its policies that were given in this form; they decide only what the app
+ * may pass on with {@code policy:grant}
  * @param policy a JSON policy that limits this access key, in addition to the permissions of its user; null for none
  */
 public record Credential(
@@ -61,7 +63,7 @@ public record Credential(
                 enabled,
                 null,
                 List.of(),
-                IamUser.named(appName, app.toString(), tenant),
+                IamUser.named(appName, app.toString(), tenant, grants),
                 null);
     }
 

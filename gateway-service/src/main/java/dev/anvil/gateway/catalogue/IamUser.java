@@ -1,6 +1,7 @@
 package dev.anvil.gateway.catalogue;
 
 import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.model.AppPolicy;
 import java.util.List;
 
 /**
@@ -8,20 +9,19 @@ import java.util.List;
  *
  * @param userId "AIDA" and 17 characters
  * @param root whether this is the root user of its account, which policies do not limit
- * @param policies JSON policies, in addition to the {@code action|resource} policies of the app
  */
 public record IamUser(String userId, String arn, boolean root, PrincipalPolicies policies, List<Tag> tags) {
     public IamUser {
         tags = List.copyOf(tags);
     }
 
-    /** A user without JSON policies. */
-    public static IamUser named(String name, String userId, Tenant tenant) {
+    /** A user with only these policies. */
+    public static IamUser named(String name, String userId, Tenant tenant, List<AppPolicy> policies) {
         return new IamUser(
                 userId,
                 "arn:aws:iam::" + tenant.accountId() + ":user/" + name,
                 false,
-                PrincipalPolicies.NONE,
+                PrincipalPolicies.of(policies),
                 List.of());
     }
 }

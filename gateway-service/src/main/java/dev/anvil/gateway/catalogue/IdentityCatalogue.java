@@ -1,7 +1,6 @@
 package dev.anvil.gateway.catalogue;
 
 import dev.anvil.catalogue.attribute.Tag;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.TenantId;
 import java.util.List;
@@ -21,13 +20,10 @@ public interface IdentityCatalogue {
     /**
      * A user, group or role.
      *
-     * @param grants the policies of a user in the short form
      * @param boundaryArn the ARN of the permissions boundary, or empty
      */
-    record Identity(
-            String arn, PrincipalPolicies policies, List<AppPolicy> grants, List<Tag> tags, String boundaryArn) {
+    record Identity(String arn, PrincipalPolicies policies, List<Tag> tags, String boundaryArn) {
         public Identity {
-            grants = List.copyOf(grants);
             tags = List.copyOf(tags);
         }
     }

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.catalogue;
 
+import dev.anvil.model.AppPolicy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,5 +23,15 @@ public record PrincipalPolicies(
 
     public PrincipalPolicies {
         policies = List.copyOf(policies);
+    }
+
+    /** Translates policies in the short form. Those with an unknown action allow nothing. */
+    public static PrincipalPolicies of(List<AppPolicy> shortForms) {
+        return new PrincipalPolicies(
+                shortForms.stream()
+                        .filter(policy -> !policy.iamActions().isEmpty())
+                        .map(policy -> new Named(policy.name(), policy.document()))
+                        .toList(),
+                null);
     }
 }

@@ -3,6 +3,9 @@ package dev.anvil.gateway.grpc;
 import com.google.protobuf.Message;
 import dev.anvil.gateway.accesslog.ByteMeters;
 import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
+import dev.anvil.gateway.accesslog.RecentRequest;
+import dev.anvil.gateway.accesslog.RecentRequests;
+import dev.anvil.gateway.auth.Denial;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.request.RequestIdContext;
 import io.grpc.Attributes;
@@ -22,6 +25,7 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
     private static final Attributes.Key<AccessLoggingServerCall<?, ?>> KEY = Attributes.Key.create("anvil-logged-call");
 
     private final ByteMeters traffic;
+    private final RecentRequests recent;
     private final Attributes attributes;
     private final String id = Objects.requireNonNullElse(RequestIdContext.current(), GatewayAccessLogEntry.UNKNOWN);
     private final long startNanos = System.nanoTime();
@@ -31,8 +35,9 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
     private volatile @Nullable ApiCaller caller;
     private volatile @Nullable Message firstRequest;
 
-    AccessLoggingServerCall(ServerCall<ReqT, RespT> call, ByteMeters traffic) {
+    AccessLoggingServerCall(ServerCall<ReqT, RespT> call, ByteMeters traffic, RecentRequests recent) {
         super(call);
+        this.recent = recent;
         this.traffic = traffic;
         this.attributes = call.getAttributes().toBuilder().set(KEY, this).build();
     }
@@ -81,24 +86,39 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
         String operation = String.valueOf(getMethodDescriptor().getBareMethodName());
         traffic.count(operation, receivedBytes.get(), sentBytes.get());
         ApiCaller authenticated = caller;
-        new GatewayAccessLogEntry(
-                        id,
-                        peerAddress(attributes),
-                        authenticated == null
-                                ? GatewayAccessLogEntry.UNKNOWN
-                                : GatewayAccessLogEntry.callerName(authenticated.app()),
-                        "gRPC",
-                        GrpcAccessLogFields.path(firstRequest),
-                        operation,
-                        GrpcAccessLogFields.httpStatus(status.getCode()),
-                        status.isOk()
-                                ? GatewayAccessLogEntry.UNKNOWN
-                                : GrpcStatusConverter.reason(trailers)
-                                        .orElse(status.getCode().name()),
-                        receivedBytes.get(),
-                        sentBytes.get(),
-                        System.nanoTime() - startNanos)
-                .write();
+        Message request = firstRequest;
+        GatewayAccessLogEntry entry = new GatewayAccessLogEntry(
+                id,
+                peerAddress(attributes),
+                authenticated == null
+                        ? GatewayAccessLogEntry.UNKNOWN
+                        : GatewayAccessLogEntry.callerName(authenticated.app()),
+                "gRPC",
+                GrpcAccessLogFields.path(request),
+                operation,
+                GrpcAccessLogFields.httpStatus(status.getCode()),
+                status.isOk()
+                        ? GatewayAccessLogEntry.UNKNOWN
+                        : GrpcStatusConverter.reason(trailers)
+                                .orElse(status.getCode().name()),
+                receivedBytes.get(),
+                sentBytes.get(),
+                System.nanoTime() - startNanos,
+                Denial.of(status.getCause()));
+        entry.write();
+        // Only calls on buckets are kept. Most others come from the console itself.
+        if (request != null
+                && authenticated != null
+                && !entry.path().equals(GatewayAccessLogEntry.UNKNOWN)
+                && recent.accepts(entry.status(), authenticated.app())) {
+            recent.add(new RecentRequest(
+                    entry,
+                    authenticated.app(),
+                    null,
+                    GrpcAccessLogFields.field(request, "bucket_name"),
+                    GrpcAccessLogFields.field(request, "object_key") + GrpcAccessLogFields.field(request, "prefix"),
+                    Objects.requireNonNullElse(status.getDescription(), "")));
+        }
     }
 
     /** Returns the address at the other end of the connection, which may be that of a proxy. */

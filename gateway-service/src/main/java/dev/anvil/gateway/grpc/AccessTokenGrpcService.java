@@ -23,6 +23,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class AccessTokenGrpcService extends AuthServiceImplBase {
     private static final int MAX_SCOPES = 100;
+    private static final int MAX_SCOPE_CHARACTERS = 1_250;
     private static final int MAX_ACTIONS = 200;
 
     private final JwtAccessTokenCodec tokens;
@@ -59,8 +60,9 @@ final class AccessTokenGrpcService extends AuthServiceImplBase {
 
     private GetAccessTokenResponse issueToken(GetAccessTokenRequest request) {
         List<String> scopes = request.getScopesList();
-        if (scopes.size() > MAX_SCOPES) {
-            throw ServiceFailure.invalid("a token has at most " + MAX_SCOPES + " scopes");
+        if (scopes.size() > MAX_SCOPES || scopes.stream().anyMatch(scope -> scope.length() > MAX_SCOPE_CHARACTERS)) {
+            throw ServiceFailure.invalid(
+                    "a token has at most " + MAX_SCOPES + " scopes of at most " + MAX_SCOPE_CHARACTERS + " characters");
         }
         scopes.forEach(scope -> read(scope, AppPolicy::parse));
         String session = request.getSessionToken();

@@ -1,23 +1,32 @@
 package dev.anvil.gateway.grpc;
 
 import dev.anvil.admin.v1.AdminServiceGrpc;
+import dev.anvil.admin.v1.CallIamRequest;
+import dev.anvil.admin.v1.CallIamResponse;
 import dev.anvil.admin.v1.CreateTenantBucketRequest;
 import dev.anvil.admin.v1.GetCallerResponse;
 import dev.anvil.admin.v1.ImportIdentityRequest;
 import dev.anvil.admin.v1.ImportIdentityResponse;
+import dev.anvil.admin.v1.ListTenantRequestsRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
 import dev.anvil.admin.v1.TestPolicyResponse;
+import dev.anvil.api.v1.ListRequestsResponse;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.peer.BucketProtoConverter;
 import dev.anvil.catalogue.peer.ReplicationProtoConverter;
 import dev.anvil.catalogue.queue.ReplicationTarget;
+import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
+import dev.anvil.gateway.catalogue.Tenant;
+import dev.anvil.gateway.iam.AccountAdministration;
+import dev.anvil.gateway.peer.TenantProtoConverter;
 import dev.anvil.metadata.v1.App;
 import dev.anvil.metadata.v1.AppWithSecret;
 import dev.anvil.metadata.v1.Bucket;
 import dev.anvil.metadata.v1.CreateBucketRequest;
 import dev.anvil.metadata.v1.DeleteBucketRequest;
 import dev.anvil.metadata.v1.DeleteBucketResponse;
+import dev.anvil.metadata.v1.FindRequestsRequest;
 import dev.anvil.metadata.v1.GetAppRequest;
 import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.metadata.v1.PolicyRequest;
@@ -33,6 +42,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -44,6 +54,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private final AdminBackendClients backends;
     private final CatalogueChangeListeners changes;
     private final PolicyExplainer policyExplainer;
+    private final IamExecutor iam;
     private final IdentityProviderAdministration identityProviders;
     private final IdentityImporter identityImporter;
     private final SettingAdministration settings;
@@ -52,11 +63,17 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private final OrphanedShardFinder orphanedShardFinder;
     private final NodeStateChanger nodes;
 
+    /** See {@link AccountAdministration#execute}. */
+    interface IamExecutor {
+        String execute(Caller.App administrator, Tenant account, String action, Map<String, String> parameters);
+    }
+
     AdminGrpcService(
             AdminBackendClients backends,
             StorageNodeClients storageNodes,
             CatalogueChangeListeners changes,
             PolicyExplainer policyExplainer,
+            IamExecutor iam,
             IdentityProviderAdministration identityProviders,
             IdentityImporter identityImporter,
             SettingAdministration settings,
@@ -64,6 +81,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         this.damagedBlobFinder = new DamagedBlobFinder(storageNodes);
         this.orphanedShardFinder = new OrphanedShardFinder(storageNodes);
         this.policyExplainer = policyExplainer;
+        this.iam = iam;
         this.identityProviders = identityProviders;
         this.identityImporter = identityImporter;
         this.settings = settings;
@@ -81,6 +99,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         methods.view(AdminServiceGrpc.getGetCallerMethod(), _ -> caller());
         methods.view(
                 AdminServiceGrpc.getGetTrafficMethod(), r -> backends.traffic().getTraffic(r));
+        methods.view(AdminServiceGrpc.getListRequestsMethod(), this::listRequests);
         methods.view(
                 AdminServiceGrpc.getListAuditMethod(), r -> backends.audit().listAudit(r));
 
@@ -136,6 +155,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         methods.add(AdminServiceGrpc.getGrantPolicyMethod(), this::grantPolicy);
         methods.add(AdminServiceGrpc.getRevokePolicyMethod(), this::revokePolicy);
         methods.view(AdminServiceGrpc.getTestPolicyMethod(), this::testPolicy);
+        methods.add(AdminServiceGrpc.getCallIamMethod(), this::callIam);
 
         methods.view(AdminServiceGrpc.getListIdentityProvidersMethod(), r -> identityProviders.list(r, backends));
         methods.change(AdminServiceGrpc.getCreateIdentityProviderMethod(), r -> identityProviders.create(r, backends));
@@ -212,6 +232,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
 
     private static GetCallerResponse caller() {
         return GetCallerResponse.newBuilder()
+                .setTenant(ApiCaller.current().app().tenant().name())
                 .setAdminRole(
                         switch (ApiCaller.current().adminRole()) {
                             case NONE -> dev.anvil.metadata.v1.AdminRole.ADMIN_ROLE_NONE;
@@ -239,6 +260,29 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
                         .setName(request.getApp())
                         .build());
         return policyExplainer.test(app, request.getPolicy());
+    }
+
+    private ListRequestsResponse listRequests(ListTenantRequestsRequest request) {
+        return backends.traffic()
+                .findRequests(FindRequestsRequest.newBuilder()
+                        .setTenantId(
+                                request.getTenant().isEmpty()
+                                        ? ""
+                                        : backends.tenant(request.getTenant()).getTenantId())
+                        .setFilter(request.getFilter())
+                        .build());
+    }
+
+    private CallIamResponse callIam(CallIamRequest request) {
+        ApiCaller caller = ApiCaller.current();
+        caller.requireRole(
+                AccountAdministration.isChange(request.getAction())
+                        ? AdminRole.SUPER_ADMIN
+                        : AdminRole.READ_ONLY_VIEWER);
+        Tenant account = TenantProtoConverter.tenant(backends.tenant(request.getTenant()));
+        return CallIamResponse.newBuilder()
+                .setResult(iam.execute(caller.app(), account, request.getAction(), request.getParametersMap()))
+                .build();
     }
 
     private ImportIdentityResponse importIdentity(ImportIdentityRequest request) {

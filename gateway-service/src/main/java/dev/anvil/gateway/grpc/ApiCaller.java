@@ -4,6 +4,7 @@ import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Caller;
+import dev.anvil.gateway.auth.Denial;
 import dev.anvil.gateway.auth.HistoryAccess;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
@@ -12,15 +13,18 @@ import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.policy.ConditionKeysWithoutObjectTags;
+import dev.anvil.policy.DecisionReason;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Context;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The authenticated caller, with the scopes that restrict its token.
  *
  * @param grants the policies in the short form that the caller can pass on to other apps
+ * @param scoped the caller with only the permissions of the scopes, or null if the token has none
  * @param conditionKeys the condition keys of the call, without those of the caller
  */
 record ApiCaller(
@@ -29,6 +33,7 @@ record ApiCaller(
         AdminRole adminRole,
         List<AppPolicy> grants,
         List<AppPolicy> scopes,
+        Caller.@Nullable App scoped,
         AccessKeyResolver keys,
         ConditionContext conditionKeys) {
     static final Context.Key<ApiCaller> KEY = Context.key("anvil-caller");
@@ -46,6 +51,7 @@ record ApiCaller(
                 // The policy of an access key does not limit the apps to which it would pass on permissions.
                 credential.policy() == null ? credential.grants() : List.of(),
                 scopes,
+                scoped(keys.ownerOf(credential), scopes, keys),
                 keys,
                 conditionKeys);
     }
@@ -61,7 +67,11 @@ record ApiCaller(
             AccessKeyResolver keys,
             ConditionContext conditionKeys) {
         AdminRole role = app.session() == null ? AdminRole.NONE : app.session().adminRole();
-        return new ApiCaller(app, accessKeyId, role, List.of(), scopes, keys, conditionKeys);
+        return new ApiCaller(app, accessKeyId, role, List.of(), scopes, scoped(app, scopes, keys), keys, conditionKeys);
+    }
+
+    private static Caller.@Nullable App scoped(Caller.App app, List<AppPolicy> scopes, AccessKeyResolver keys) {
+        return scopes.isEmpty() ? null : keys.withScopes(app, scopes);
     }
 
     /** Returns the caller for the audit log. */
@@ -90,7 +100,13 @@ record ApiCaller(
     void require(Authorizer authorizer, List<HistoryAccess> needed) {
         for (HistoryAccess access : needed) {
             if (!allows(authorizer, access)) {
-                throw denied(access.denial());
+                throw denied(
+                        access.denial(),
+                        denial(
+                                authorizer,
+                                access.permission(),
+                                access.resource(),
+                                access.conditionKeys(conditionKeys)));
             }
         }
     }
@@ -102,9 +118,7 @@ record ApiCaller(
     private boolean allows(
             Authorizer authorizer, RequiredPermission requirement, Resource resource, ConditionContext conditions) {
         return authorizer.allows(app, requirement, resource, conditions)
-                && (scopes.isEmpty()
-                        || authorizer.callerPoliciesAllow(
-                                keys.withScopes(app, scopes), requirement, resource, conditions));
+                && (scoped == null || authorizer.callerPoliciesAllow(scoped, requirement, resource, conditions));
     }
 
     /**
@@ -114,8 +128,7 @@ record ApiCaller(
      */
     boolean allows(String action, String resource) {
         return Authorizer.allows(app, action, resource, conditionKeys)
-                && (scopes.isEmpty()
-                        || Authorizer.allows(keys.withScopes(app, scopes), action, resource, conditionKeys));
+                && (scoped == null || Authorizer.allows(scoped, action, resource, conditionKeys));
     }
 
     void require(Authorizer authorizer, AppPolicyAction action, Resource resource) {
@@ -125,14 +138,22 @@ record ApiCaller(
     void require(Authorizer authorizer, RequiredPermission requirement, Resource resource) {
         // As in S3, the tags of an existing object do not matter for overwriting or deleting it.
         boolean reads = resource instanceof Resource.OfObject && requirement.action() == AppPolicyAction.OBJECT_READ;
-        if (!allows(
-                authorizer,
-                requirement,
-                resource,
-                reads ? new ConditionKeysWithoutObjectTags(conditionKeys) : conditionKeys)) {
-            throw denied("the policies of app '" + app.name() + "' and of the bucket do not allow "
-                    + requirement.action().policyName() + " (" + requirement.policyAction() + ") here");
+        ConditionContext conditions = reads ? new ConditionKeysWithoutObjectTags(conditionKeys) : conditionKeys;
+        if (!allows(authorizer, requirement, resource, conditions)) {
+            throw denied(
+                    "the policies of app '" + app.name() + "' and of the bucket do not allow "
+                            + requirement.action().policyName() + " (" + requirement.policyAction() + ") here",
+                    denial(authorizer, requirement, resource, conditions));
         }
+    }
+
+    private Denial denial(
+            Authorizer authorizer, RequiredPermission requirement, Resource resource, ConditionContext conditions) {
+        if (scoped != null && !authorizer.callerPoliciesAllow(scoped, requirement, resource, conditions)) {
+            DecisionReason reason = DecisionReason.of("the scopes of the access token do not allow it");
+            return new Denial(requirement.policyAction(), resource, reason, false);
+        }
+        return authorizer.denial(app, requirement, resource, conditions);
     }
 
     /** A token with scopes is not valid for administration. */
@@ -144,5 +165,9 @@ record ApiCaller(
 
     private static ServiceFailure denied(String message) {
         return RefusalReason.ACCESS_DENIED.failure(message);
+    }
+
+    private static ServiceFailure denied(String message, Denial denial) {
+        return RefusalReason.ACCESS_DENIED.failure(message, denial.asCause());
     }
 }

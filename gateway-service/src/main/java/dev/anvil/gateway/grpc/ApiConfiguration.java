@@ -4,6 +4,7 @@ import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.gateway.admission.GrpcCallSizeLimits;
 import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
+import dev.anvil.gateway.iam.AccountAdministration;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
 import dev.anvil.gateway.quota.QuotaGuard;
 import dev.anvil.gateway.replication.TargetBucketPreparer;
@@ -70,6 +71,7 @@ class ApiConfiguration {
             StorageNodeClients storageNodes,
             CatalogueChangeListeners changes,
             PolicyExplainer policies,
+            AccountAdministration accounts,
             TenantIamClient actions,
             IdentityImporter importer,
             ProviderDiagnostics diagnostics,
@@ -82,6 +84,7 @@ class ApiConfiguration {
                 storageNodes,
                 changes,
                 policies,
+                accounts::execute,
                 new IdentityProviderAdministration(actions, diagnostics),
                 importer,
                 new SettingAdministration(settingTypes, storedSettings),

@@ -17,6 +17,7 @@ import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
@@ -102,10 +103,12 @@ final class AuthorizingBucketLookup {
         return bucket;
     }
 
-    /** Allows callers that can list the prefix or read objects with it. */
+    /** Allows callers that can list the prefix or read or write objects with it. */
     Bucket authorizeView(ApiCaller caller, String bucketName, String prefix, ObjectKey key) {
         Bucket bucket = find(bucketName);
-        if (!caller.allows(authorizer, AppPolicyAction.OBJECT_READ, new Resource.OfObject(bucket, key))) {
+        Resource object = new Resource.OfObject(bucket, key);
+        if (!caller.allows(authorizer, AppPolicyAction.OBJECT_READ, object)
+                && !caller.allows(authorizer, AppPolicyAction.OBJECT_WRITE, object)) {
             caller.require(authorizer, AppPolicyAction.OBJECT_LIST, new Resource.OfPrefix(bucket, prefix));
         }
         requireLocalRegion(bucket);
@@ -120,6 +123,11 @@ final class AuthorizingBucketLookup {
         }
         requireLocalRegion(bucket);
         return bucket;
+    }
+
+    /** Returns a bucket of this region, without authorization. */
+    Optional<Bucket> findLocal(BucketName name) {
+        return buckets.find(name).filter(bucket -> bucket.region().equals(region));
     }
 
     private void requireLocalRegion(Bucket bucket) {

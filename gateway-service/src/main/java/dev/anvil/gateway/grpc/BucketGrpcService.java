@@ -9,6 +9,8 @@ import dev.anvil.api.v1.DeleteBucketRequest;
 import dev.anvil.api.v1.DeleteBucketResponse;
 import dev.anvil.api.v1.DescribeBucketRequest;
 import dev.anvil.api.v1.DescribeBucketResponse;
+import dev.anvil.api.v1.ListAllowedFoldersRequest;
+import dev.anvil.api.v1.ListAllowedFoldersResponse;
 import dev.anvil.api.v1.ListBucketsRequest;
 import dev.anvil.api.v1.ListBucketsResponse;
 import dev.anvil.api.v1.SetPublicAccessRequest;
@@ -156,6 +158,17 @@ final class BucketGrpcService extends BucketServiceImplBase {
                         .map(AppPolicyAction::policyName)
                         .toList())
                 .build();
+    }
+
+    @Override
+    public void listAllowedFolders(
+            ListAllowedFoldersRequest request, StreamObserver<ListAllowedFoldersResponse> observer) {
+        GrpcResponses.respond(
+                observer,
+                () -> ListAllowedFoldersResponse.newBuilder()
+                        .addAllFolders(new AllowedFolderFinder(catalogue, buckets::findLocal, authorizer)
+                                .find(ApiCaller.current()))
+                        .build());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.anvil.gateway.grpc;
 
 import dev.anvil.gateway.accesslog.ByteMeters;
+import dev.anvil.gateway.accesslog.RecentRequests;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -21,8 +22,10 @@ import org.springframework.stereotype.Component;
 @Order(9)
 final class GrpcAccessLog implements ServerInterceptor {
     private final ByteMeters traffic;
+    private final RecentRequests recent;
 
-    GrpcAccessLog(MeterRegistry meters) {
+    GrpcAccessLog(MeterRegistry meters, RecentRequests recent) {
+        this.recent = recent;
         this.traffic = new ByteMeters(meters, "anvil.grpc.received", "anvil.grpc.sent");
     }
 
@@ -33,7 +36,7 @@ final class GrpcAccessLog implements ServerInterceptor {
                 .noneMatch(call.getMethodDescriptor().getFullMethodName()::startsWith)) {
             return next.startCall(call, headers);
         }
-        AccessLoggingServerCall<ReqT, RespT> loggingCall = new AccessLoggingServerCall<>(call, traffic);
+        AccessLoggingServerCall<ReqT, RespT> loggingCall = new AccessLoggingServerCall<>(call, traffic, recent);
         return new SimpleForwardingServerCallListener<>(next.startCall(loggingCall, headers)) {
             @Override
             public void onMessage(ReqT message) {

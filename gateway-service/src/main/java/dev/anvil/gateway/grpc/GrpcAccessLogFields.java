@@ -17,16 +17,17 @@ final class GrpcAccessLogFields {
         if (request == null) {
             return GatewayAccessLogEntry.UNKNOWN;
         }
-        Message target = request instanceof PutObjectRequest put ? put.getMetadata() : request;
-        String bucket = field(target, "bucket_name");
-        String key = field(target, "object_key");
+        String bucket = field(request, "bucket_name");
+        String key = field(request, "object_key");
         if (bucket.isEmpty()) {
             return GatewayAccessLogEntry.UNKNOWN;
         }
         return "/" + UrlEncoding.encodePath(key.isEmpty() ? bucket : bucket + "/" + key);
     }
 
-    private static String field(Message message, String name) {
+    /** Returns an empty string if the request has no such field. */
+    static String field(Message request, String name) {
+        Message message = request instanceof PutObjectRequest put ? put.getMetadata() : request;
         FieldDescriptor descriptor = message.getDescriptorForType().findFieldByName(name);
         return descriptor == null ? "" : message.getField(descriptor).toString();
     }

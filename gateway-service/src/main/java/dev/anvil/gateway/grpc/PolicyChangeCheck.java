@@ -45,7 +45,7 @@ final class PolicyChangeCheck {
     /** A permissions boundary or a denial also applies to what the caller grants to other apps. */
     private static boolean exceedsRestrictions(ApiCaller caller, Policy policy) {
         EffectivePermissions granted = caller.keys()
-                .permissions(PrincipalPolicies.NONE, List.of(new AppPolicy(policy.getAction(), policy.getResource())));
+                .permissions(PrincipalPolicies.of(List.of(new AppPolicy(policy.getAction(), policy.getResource()))));
         return caller.app().permissions().restrict(granted.identityPolicy());
     }
 

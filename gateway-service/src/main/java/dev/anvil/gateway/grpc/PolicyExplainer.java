@@ -8,12 +8,12 @@ import dev.anvil.gateway.auth.AuthorizationDecision;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.CredentialDirectory;
 import dev.anvil.gateway.auth.RequiredPermission;
+import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.iam.PolicySimulator;
 import dev.anvil.gateway.iam.PolicySimulator.SimulationRequest;
 import dev.anvil.gateway.iam.PolicySimulator.SimulationResult;
 import dev.anvil.metadata.v1.App;
 import dev.anvil.metadata.v1.Policy;
-import dev.anvil.policy.AppPolicyTranslator;
 import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.Arrays;
@@ -71,7 +71,7 @@ final class PolicyExplainer {
             context = Map.of("s3:prefix", List.of(resource.substring(slash + 1)));
             resource = resource.substring(0, slash);
         }
-        String arn = resource.startsWith("arn:") ? resource : AppPolicyTranslator.ARN + resource;
+        String arn = resource.startsWith("arn:") ? resource : Resource.ARN + resource;
         return new SimulationRequest(caller, iamAction(action), arn, context);
     }
 

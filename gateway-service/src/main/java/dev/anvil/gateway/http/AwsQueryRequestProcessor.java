@@ -131,7 +131,7 @@ final class AwsQueryRequestProcessor {
     }
 
     private static S3Response errorResponse(AwsQueryException error, String namespace, HttpRequestState state) {
-        state.setErrorCode(error.code());
+        state.setError(error.code(), error);
         return S3Response.status(error.status())
                 .xml(xml -> xml.openWith("ErrorResponse", "xmlns", namespace)
                         .open("Error")

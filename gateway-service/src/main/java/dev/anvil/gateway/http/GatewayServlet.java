@@ -116,7 +116,7 @@ final class GatewayServlet extends HttpServlet {
             writer.write(s3Response, state.responseHeaders());
         } catch (IOException | RuntimeException e) {
             S3ErrorException error = ExceptionMapping.toS3(e, state.id(), stopping.getAsBoolean());
-            state.setErrorCode(error.code().code());
+            state.setError(error.code().code(), error);
             if (state.transfer().isEvicted()) {
                 TomcatInternalsValve.allowResponseAfterFailedRead(request);
             }

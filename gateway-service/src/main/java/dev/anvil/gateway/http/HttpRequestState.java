@@ -1,13 +1,18 @@
 package dev.anvil.gateway.http;
 
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
+import dev.anvil.gateway.accesslog.RecentRequest;
 import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.auth.Caller;
+import dev.anvil.gateway.auth.Denial;
 import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.S3Response.Header;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +32,9 @@ final class HttpRequestState implements AutoCloseable {
     private @Nullable S3Response response;
     private @Nullable String operation;
     private @Nullable String errorCode;
+    private String errorMessage = "";
+    private @Nullable Denial denial;
+    private BucketAddressing.@Nullable BucketAndKey target;
     private List<Header> responseHeaders = List.of();
     private boolean healthCheck;
     private boolean clientDisconnected;
@@ -90,6 +98,51 @@ final class HttpRequestState implements AutoCloseable {
 
     void setErrorCode(String errorCode) {
         this.errorCode = errorCode;
+    }
+
+    void setError(String code, RuntimeException error) {
+        errorCode = code;
+        errorMessage = Objects.requireNonNullElse(error.getMessage(), "");
+        denial = Denial.of(error);
+    }
+
+    /** @param target the names that the client has sent, before they are validated */
+    void setTarget(BucketAddressing.BucketAndKey target) {
+        this.target = target;
+    }
+
+    @Nullable
+    Denial denial() {
+        return denial;
+    }
+
+    /** Returns whether the request is one of S3 or of a website, and not of IAM or another API. */
+    boolean isForS3() {
+        return target != null || request != null;
+    }
+
+    RecentRequest describe(GatewayAccessLogEntry entry) {
+        return switch (request) {
+            case S3Request.OfObject object ->
+                describe(entry, object.bucket(), object.key().value());
+            case S3Request.OfBucket listing ->
+                describe(
+                        entry,
+                        listing.bucket(),
+                        listing.context().parameter("prefix").orElse(""));
+            case null, default ->
+                new RecentRequest(
+                        entry,
+                        caller,
+                        null,
+                        target == null ? "" : target.bucket(),
+                        target == null ? "" : target.key(),
+                        errorMessage);
+        };
+    }
+
+    private RecentRequest describe(GatewayAccessLogEntry entry, Bucket bucket, String key) {
+        return new RecentRequest(entry, caller, bucket, bucket.name().value(), key, errorMessage);
     }
 
     Optional<S3Request> request() {

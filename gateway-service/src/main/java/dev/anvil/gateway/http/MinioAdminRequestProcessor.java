@@ -74,7 +74,7 @@ final class MinioAdminRequestProcessor {
 
     private static S3Response errorResponse(
             MinioAdminException error, IncomingRequest incoming, HttpRequestState state) {
-        state.setErrorCode(error.code());
+        state.setError(error.code(), error);
         return error.response(incoming.rawPath(), state.id());
     }
 }

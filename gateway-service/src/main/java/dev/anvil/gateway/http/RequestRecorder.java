@@ -2,6 +2,7 @@ package dev.anvil.gateway.http;
 
 import dev.anvil.gateway.accesslog.ByteMeters;
 import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
+import dev.anvil.gateway.accesslog.RecentRequests;
 import dev.anvil.gateway.s3.logging.AccessLogs;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -29,13 +30,15 @@ final class RequestRecorder {
     private final MeterRegistry meters;
     private final ByteMeters traffic;
     private final AccessLogs bucketLogs;
+    private final RecentRequests recent;
 
     /** Contains one entry per time series, because looking up a meter in the registry costs more than updating it. */
     private final Map<Outcome, Timer> timers = new ConcurrentHashMap<>();
 
     private final Map<String, Timer> firstByteTimers = new ConcurrentHashMap<>();
 
-    RequestRecorder(MeterRegistry meters, AccessLogs bucketLogs) {
+    RequestRecorder(MeterRegistry meters, AccessLogs bucketLogs, RecentRequests recent) {
+        this.recent = recent;
         this.bucketLogs = bucketLogs;
         this.meters = meters;
         this.traffic = new ByteMeters(meters, "anvil.s3.received", "anvil.s3.sent");
@@ -60,19 +63,25 @@ final class RequestRecorder {
                     .record(nanosToFirstByte, TimeUnit.NANOSECONDS);
         }
         traffic.count(operation, receivedBytes, sentBytes);
-        new GatewayAccessLogEntry(
-                        state.id(),
-                        state.client(),
-                        state.caller().map(GatewayAccessLogEntry::callerName).orElse(GatewayAccessLogEntry.UNKNOWN),
-                        request.getMethod(),
-                        request.getRequestURI(),
-                        operation,
-                        status,
-                        errorCode,
-                        receivedBytes,
-                        sentBytes,
-                        nanos)
-                .write();
+        GatewayAccessLogEntry entry = new GatewayAccessLogEntry(
+                state.id(),
+                state.client(),
+                state.caller().map(GatewayAccessLogEntry::callerName).orElse(GatewayAccessLogEntry.UNKNOWN),
+                request.getMethod(),
+                request.getRequestURI(),
+                operation,
+                status,
+                errorCode,
+                receivedBytes,
+                sentBytes,
+                nanos,
+                state.denial());
+        entry.write();
+        // Every page of the console calls IAM, and changes are in the audit log.
+        if ((status >= 400 || state.isForS3())
+                && recent.accepts(status, state.caller().orElse(null))) {
+            recent.add(state.describe(entry));
+        }
         if (state.request().isPresent() && state.response().isPresent()) {
             bucketLogs.add(
                     state.request().get(),

@@ -96,6 +96,7 @@ final class S3RequestProcessor {
         IncomingRequest incoming = received;
         BucketAddressing.BucketAndKey bucketAndKey =
                 addressing.parse(incoming.origin().host(), incoming.rawPath());
+        state.setTarget(bucketAndKey);
         state.setResponseHeaders(cors.of(incoming, bucketAndKey.bucket()));
         AuthenticatedRequest<Caller.App> authenticated;
         try {

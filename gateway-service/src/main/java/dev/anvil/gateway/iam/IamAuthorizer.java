@@ -142,9 +142,7 @@ final class IamAuthorizer {
         List<Policy> managed = managedPolicies(caller, request);
         granted.addAll(managed);
         for (Identity identity : identities.values()) {
-            granted.add(accessKeys
-                    .permissions(identity.policies(), identity.grants())
-                    .identityPolicy());
+            granted.add(accessKeys.permissions(identity.policies()).identityPolicy());
         }
         if ((POLICY_REMOVALS.contains(request.action()) || PROPERTY_CHANGES.contains(request.action()))
                 && (managed.stream().anyMatch(Policy::hasDenials) || removesDenial(request, identities))) {
@@ -179,10 +177,8 @@ final class IamAuthorizer {
                 .flatMap(identity -> identity.getValue().policies().policies().stream())
                 .filter(policy -> all || inline.equals(Optional.of(policy.name())))
                 .map(policy -> new PrincipalPolicies(List.of(policy), null))
-                .anyMatch(policies -> accessKeys
-                        .permissions(policies, List.of())
-                        .identityPolicy()
-                        .hasDenials());
+                .anyMatch(policies ->
+                        accessKeys.permissions(policies).identityPolicy().hasDenials());
     }
 
     private static void requirePermission(

@@ -15,7 +15,6 @@ import dev.anvil.gateway.s3.OperationPermission;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
-import dev.anvil.policy.AppPolicyTranslator;
 import dev.anvil.policy.PolicyRequest;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -96,11 +95,11 @@ public final class PolicySimulator {
     }
 
     static Optional<BucketName> bucketName(String resource) {
-        if (!resource.startsWith(AppPolicyTranslator.ARN)) {
+        if (!resource.startsWith(Resource.ARN)) {
             return Optional.empty();
         }
         int slash = resource.indexOf('/');
-        String name = resource.substring(AppPolicyTranslator.ARN.length(), slash < 0 ? resource.length() : slash);
+        String name = resource.substring(Resource.ARN.length(), slash < 0 ? resource.length() : slash);
         return BucketName.isValid(name) ? Optional.of(new BucketName(name)) : Optional.empty();
     }
 

@@ -151,7 +151,7 @@ final class SimulatePolicyActions {
                 .find(caller.tenant().id(), kind, parts.group(2))
                 .filter(found -> found.arn().equals(arn))
                 .orElseThrow(() -> new AwsQueryException(404, "NoSuchEntity", arn + " does not exist."));
-        EffectivePermissions identityPermissions = keys.permissions(identity.policies(), identity.grants());
+        EffectivePermissions identityPermissions = keys.permissions(identity.policies());
         identityPolicies.add(identityPermissions.identityPolicy());
         EffectivePermissions permissions =
                 permissions(identityPolicies, limits.isEmpty() ? identityPermissions.limits() : limits);

@@ -75,15 +75,12 @@ final class GrpcCredentialSource implements CredentialSource {
                         .map(secret -> new Credential.RetiringSecret(
                                 secret.getClientSecret(), Instant.ofEpochMilli(secret.getRetiresMillis())))
                         .toList(),
-                message.getArn().isEmpty()
-                        // Written by the metadata service of an earlier version.
-                        ? IamUser.named(app.getName(), app.getAppId(), tenant)
-                        : new IamUser(
-                                message.getUserId(),
-                                message.getArn(),
-                                message.getRoot(),
-                                PolicyProtoConverter.documents(message.getPolicies()),
-                                PolicyProtoConverter.tags(message.getTagsList())),
+                new IamUser(
+                        message.getUserId(),
+                        message.getArn(),
+                        message.getRoot(),
+                        PolicyProtoConverter.documents(message.getPolicies()),
+                        PolicyProtoConverter.tags(message.getTagsList())),
                 message.getKeyPolicy().isEmpty() ? null : message.getKeyPolicy());
     }
 

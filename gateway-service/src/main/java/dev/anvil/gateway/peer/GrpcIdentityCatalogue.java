@@ -9,7 +9,6 @@ import dev.anvil.metadata.v1.IdentityCatalogueGrpc.IdentityCatalogueBlockingStub
 import dev.anvil.metadata.v1.LookUpIdentityRequest;
 import dev.anvil.metadata.v1.LookUpPolicyRequest;
 import dev.anvil.metadata.v1.PolicyReferencesRequest;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.TenantId;
 import io.grpc.Channel;
@@ -54,9 +53,6 @@ final class GrpcIdentityCatalogue implements IdentityCatalogue {
                 .map(identity -> new Identity(
                         identity.getArn(),
                         PolicyProtoConverter.documents(identity.getPolicies()),
-                        identity.getShortPoliciesList().stream()
-                                .map(policy -> new AppPolicy(policy.getAction(), policy.getResource()))
-                                .toList(),
                         PolicyProtoConverter.tags(identity.getTagsList()),
                         identity.getBoundaryArn()));
     }

@@ -4,10 +4,10 @@ import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.model.TenantId;
 
 /** Converts tenants from protobuf messages. */
-final class TenantProtoConverter {
+public final class TenantProtoConverter {
     private TenantProtoConverter() {}
 
-    static Tenant tenant(dev.anvil.metadata.v1.Tenant message) {
+    public static Tenant tenant(dev.anvil.metadata.v1.Tenant message) {
         return new Tenant(
                 TenantId.parse(message.getTenantId()),
                 message.getName(),

@@ -6,9 +6,11 @@ import dev.anvil.gateway.acl.AclJsonCodec;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.AuthorizationDecision;
 import dev.anvil.gateway.auth.AuthorizationRequest;
+import dev.anvil.gateway.auth.AuthorizationResult;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.BucketAccessControl;
 import dev.anvil.gateway.auth.Caller;
+import dev.anvil.gateway.auth.Denial;
 import dev.anvil.gateway.auth.HistoryAccess;
 import dev.anvil.gateway.auth.ObjectLookupState;
 import dev.anvil.gateway.auth.RequiredAclPermission;
@@ -16,6 +18,7 @@ import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.policy.CachedConditionKeys;
+import dev.anvil.policy.ConditionContext;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.TimeSlice;
@@ -113,12 +116,12 @@ public final class AccessCheck {
 
     private void require(S3RequestContext context, List<HistoryAccess> needed) {
         for (HistoryAccess access : needed) {
-            if (!authorizer.allows(
-                    context.caller(),
-                    access.permission(),
-                    access.resource(),
-                    access.conditionKeys(RequestConditionKeys.of(context)))) {
-                throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED, "Access Denied: " + access.denial());
+            ConditionContext conditionKeys = access.conditionKeys(RequestConditionKeys.of(context));
+            if (!authorizer.allows(context.caller(), access.permission(), access.resource(), conditionKeys)) {
+                Denial denial =
+                        authorizer.denial(context.caller(), access.permission(), access.resource(), conditionKeys);
+                throw new S3ErrorException(
+                        S3ErrorCode.ACCESS_DENIED, "Access Denied: " + access.denial(), denial.asCause());
             }
         }
     }
@@ -183,7 +186,17 @@ public final class AccessCheck {
      */
     public S3ErrorException notFoundOrDenied(
             S3RequestContext context, Bucket bucket, ObjectKey key, S3ErrorException notFound) {
-        return mayList(context, bucket, key) ? notFound : new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
+        RequestConditionKeys conditionKeys = RequestConditionKeys.of(context).asListing(key.value());
+        AuthorizationRequest listing = new AuthorizationRequest(
+                context.caller(), LIST_BUCKET, new Resource.OfPrefix(bucket, key.value()), conditionKeys);
+        AuthorizationResult result = authorizer.explain(listing);
+        if (result.decision() == AuthorizationDecision.ALLOWED) {
+            return notFound;
+        }
+        return authorizer
+                .denial(listing, result)
+                .withReason("the object does not exist, and only callers that may list it get 404")
+                .toError();
     }
 
     /** Called before the source of a copy is looked up. Postpones decisions that depend on the object. */
@@ -243,18 +256,21 @@ public final class AccessCheck {
         ObjectLookupState state = new ObjectLookupState.Present(AclJsonCodec.ofObject(found.attributes()));
         RequestConditionKeys conditionKeys =
                 RequestConditionKeys.of(context).withTags(found.attributes().tags());
-        if (authorizer.evaluate(authorization.withObject(state, conditionKeys)) != AuthorizationDecision.ALLOWED) {
-            throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
+        AuthorizationRequest withObject = authorization.withObject(state, conditionKeys);
+        AuthorizationResult result = authorizer.explain(withObject);
+        if (result.decision() != AuthorizationDecision.ALLOWED) {
+            throw authorizer.denial(withObject, result).toError();
         }
     }
 
     private void refuseIfDenied(AuthorizationRequest authorization) {
-        AuthorizationDecision decision = authorizer.evaluate(authorization);
+        AuthorizationResult result = authorizer.explain(authorization);
+        AuthorizationDecision decision = result.decision();
         boolean mayProceed = decision == AuthorizationDecision.ALLOWED
                 || decision == AuthorizationDecision.DEPENDS_ON_OBJECT
                         && authorization.requirement().dependsOnObject();
         if (!mayProceed) {
-            throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
+            throw authorizer.denial(authorization, result).toError();
         }
     }
 
@@ -273,16 +289,14 @@ public final class AccessCheck {
                             conditionKeys))
                     .anyMatch(authorization -> authorizer.evaluate(authorization) == AuthorizationDecision.ALLOWED);
             if (!possible) {
-                throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
+                AuthorizationRequest denied = new AuthorizationRequest(
+                        bucketRequest.context().caller(),
+                        permission.requirement(action, false),
+                        someKey,
+                        conditionKeys);
+                throw authorizer.denial(denied, authorizer.explain(denied)).toError();
             }
         }
-    }
-
-    private boolean mayList(S3RequestContext context, Bucket bucket, ObjectKey key) {
-        RequestConditionKeys conditionKeys = RequestConditionKeys.of(context).asListing(key.value());
-        AuthorizationRequest authorization = new AuthorizationRequest(
-                context.caller(), LIST_BUCKET, new Resource.OfPrefix(bucket, key.value()), conditionKeys);
-        return authorizer.evaluate(authorization) == AuthorizationDecision.ALLOWED;
     }
 
     private static AuthorizationRequest authorizationRequest(

@@ -32,17 +32,11 @@ import static dev.anvil.s3.http.Method.PUT;
 
 import dev.anvil.gateway.acl.AclPermission;
 import dev.anvil.gateway.auth.AppPolicyAction;
-import dev.anvil.gateway.auth.HistoryAccess;
-import dev.anvil.gateway.auth.RequiredPermission;
-import dev.anvil.policy.AppPolicyTranslator;
 import dev.anvil.s3.http.Method;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,9 +189,6 @@ public enum S3Operation {
     PREFLIGHT_BUCKET("Preflight", bucket(OPTIONS), preflight()),
     PREFLIGHT_OBJECT("Preflight", object(OPTIONS), preflight());
 
-    /** Allows apps to pass on their own permissions. It is not an operation of S3, so its name is not translated. */
-    private static final String GRANT = "policy:grant";
-
     private final String apiName;
     private final Route route;
     private final OperationPermission permission;
@@ -284,37 +275,5 @@ public enum S3Operation {
 
     Route route() {
         return route;
-    }
-
-    /** Returns the translator for the policies of apps, in which an action stands for several actions of S3. */
-    public static AppPolicyTranslator appPolicyTranslator() {
-        Map<String, Set<String>> actions = new HashMap<>();
-        for (AppPolicyAction action : AppPolicyAction.values()) {
-            Set<String> names = actions.computeIfAbsent(action.policyName(), _ -> new HashSet<>());
-            names.add(RequiredPermission.of(action).policyAction());
-        }
-        for (RequiredPermission requirement : AdditionalRequiredPermissions.ofReplicas()) {
-            actions.computeIfAbsent(requirement.action().policyName(), _ -> new HashSet<>())
-                    .add(requirement.policyAction());
-        }
-        for (RequiredPermission requirement : HistoryAccess.ACTIONS) {
-            actions.computeIfAbsent(requirement.action().policyName(), _ -> new HashSet<>())
-                    .add(requirement.policyAction());
-        }
-        actions.put(GRANT, Set.of(GRANT));
-        Set<String> listingActions = new HashSet<>();
-        for (S3Operation operation : values()) {
-            OperationPermission permission = operation.permission();
-            permission.action().ifPresent(action -> {
-                List<String> names = List.of(permission.policyAction(), permission.versionPolicyAction());
-                actions.computeIfAbsent(action.policyName(), _ -> new HashSet<>())
-                        .addAll(names);
-                if (permission.scope() == OperationPermission.Scope.PREFIX) {
-                    listingActions.addAll(names);
-                }
-            });
-        }
-        return new AppPolicyTranslator(
-                actions, listingActions, Set.of(LIST_BUCKETS.permission().policyAction()));
     }
 }

@@ -4,7 +4,6 @@ import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.CredentialDirectory;
 import dev.anvil.gateway.auth.RoleDirectory;
 import dev.anvil.gateway.auth.SessionTokens;
-import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import java.time.InstantSource;
@@ -22,6 +21,6 @@ class StsConfiguration {
 
     @Bean
     AccessKeyResolver accessKeys(CredentialDirectory credentials, RoleDirectory roles, SessionTokens tokens) {
-        return new AccessKeyResolver(credentials, roles, tokens, S3Operation.appPolicyTranslator());
+        return new AccessKeyResolver(credentials, roles, tokens);
     }
 }

@@ -13,7 +13,6 @@ import dev.anvil.gateway.catalogue.Role;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.memory.LargeMemory;
 import dev.anvil.gateway.memory.MemoryGateway;
-import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
 import dev.anvil.model.BucketId;
@@ -124,8 +123,7 @@ class EvaluationTest {
     private static List<Caller.App> callers(Credential credential) {
         SessionTokens tokens =
                 new SessionTokens(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account());
-        AccessKeyResolver keys = new AccessKeyResolver(
-                _ -> Optional.of(credential), _ -> Optional.empty(), tokens, S3Operation.appPolicyTranslator());
+        AccessKeyResolver keys = new AccessKeyResolver(_ -> Optional.of(credential), _ -> Optional.empty(), tokens);
         StsSession session = SessionTokensTest.userSession(credential.clientId());
         return List.of(
                 keys.ownerOf(credential),
@@ -178,8 +176,7 @@ class EvaluationTest {
                 List.of());
         SessionTokens tokens =
                 new SessionTokens(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account());
-        AccessKeyResolver keys = new AccessKeyResolver(
-                _ -> Optional.empty(), _ -> Optional.of(role), tokens, S3Operation.appPolicyTranslator());
+        AccessKeyResolver keys = new AccessKeyResolver(_ -> Optional.empty(), _ -> Optional.of(role), tokens);
         StsSession session = SessionTokensTest.session(
                 "AROA", ofSession.isBlank() ? List.of() : List.of(String.valueOf(document(ofSession))));
         Caller caller = keys.find(session.accessKeyId(), tokens.issue(session).orElseThrow())

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.AdminServiceGrpc;
+import dev.anvil.admin.v1.CallIamRequest;
+import dev.anvil.admin.v1.ListTenantRequestsRequest;
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.BeginUploadRequest;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.CompleteUploadRequest;
 import dev.anvil.api.v1.CopyObjectRequest;
 import dev.anvil.api.v1.CreateBucketRequest;
+import dev.anvil.api.v1.DeleteBucketRequest;
 import dev.anvil.api.v1.DeleteObjectRequest;
 import dev.anvil.api.v1.DescribeBucketRequest;
 import dev.anvil.api.v1.DescribeBucketResponse;
@@ -19,18 +22,21 @@ import dev.anvil.api.v1.GetAccessTokenResponse;
 import dev.anvil.api.v1.GetObjectRequest;
 import dev.anvil.api.v1.GetObjectResponse;
 import dev.anvil.api.v1.HeadObjectRequest;
+import dev.anvil.api.v1.ListAllowedFoldersRequest;
 import dev.anvil.api.v1.ListBucketsRequest;
 import dev.anvil.api.v1.ListBucketsResponse;
 import dev.anvil.api.v1.ListObjectsRequest;
 import dev.anvil.api.v1.ListObjectsResponse;
 import dev.anvil.api.v1.ListPartsRequest;
 import dev.anvil.api.v1.ListPartsResponse;
+import dev.anvil.api.v1.ListRequestsRequest;
 import dev.anvil.api.v1.ObjectInfo;
 import dev.anvil.api.v1.ObjectMetadata;
 import dev.anvil.api.v1.ObjectServiceGrpc;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.api.v1.PutObjectResponse;
 import dev.anvil.api.v1.Range;
+import dev.anvil.api.v1.RequestServiceGrpc;
 import dev.anvil.api.v1.UploadedPart;
 import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.admission.SlowTransferDetector;
@@ -506,6 +512,82 @@ final class ApiTest {
                         .setBucketName("photos")
                         .setObjectKey("cat")
                         .build()));
+    }
+
+    @Test
+    void tenantListsOnlyItsOwnRequestsAndNeedsAPermission() {
+        addApp("READERREADERREADERRE", AdminRole.NONE, new AppPolicy("object:*", "*"), new AppPolicy("bucket:*", "*"));
+        var requests = RequestServiceGrpc.newBlockingStub(channel);
+        ListRequestsRequest all = ListRequestsRequest.getDefaultInstance();
+
+        assertThat(allowed(requests).listRequests(all).getRequests(0).getTenant())
+                .isEqualTo(MemoryGateway.app("acme").tenant().id().toString());
+        assertRefused(
+                Status.Code.PERMISSION_DENIED,
+                () -> as(requests, "READERREADERREADERRE").listRequests(all));
+        assertRefused(
+                Status.Code.PERMISSION_DENIED,
+                () -> allowed(AdminServiceGrpc.newBlockingStub(channel))
+                        .listRequests(ListTenantRequestsRequest.getDefaultInstance()));
+    }
+
+    @Test
+    void deniedCallIsKeptWithTheMissingPermission() {
+        createBucket("photos");
+        addApp("READERREADERREADERRE", AdminRole.NONE, new AppPolicy("object:read", "*"));
+
+        assertRefused(
+                Status.Code.PERMISSION_DENIED,
+                () -> as(BucketServiceGrpc.newBlockingStub(channel), "READERREADERREADERRE")
+                        .deleteBucket(DeleteBucketRequest.newBuilder()
+                                .setBucketName("photos")
+                                .build()));
+
+        assertThat(api.recent.lastDenied())
+                .isNotNull()
+                .extracting(request -> request.entry().denial())
+                .extracting("action", "allowable")
+                .containsExactly("s3:DeleteBucket", true);
+    }
+
+    @Test
+    void onlySuperAdminsChangeTheUsersOfAnyTenant() {
+        addApp("VIEWERVIEWERVIEWERVI", AdminRole.READ_ONLY_VIEWER);
+        addApp("ADMINADMINADMINADMIN", AdminRole.SUPER_ADMIN);
+        var admin = AdminServiceGrpc.newBlockingStub(channel);
+        CallIamRequest list = CallIamRequest.newBuilder()
+                .setTenant("other")
+                .setAction("ListUsers")
+                .build();
+        CallIamRequest create = list.toBuilder().setAction("CreateUser").build();
+
+        assertThat(as(admin, "VIEWERVIEWERVIEWERVI").callIam(list).getResult()).isEqualTo("other ListUsers");
+        assertThat(as(admin, "ADMINADMINADMINADMIN").callIam(create).getResult())
+                .isEqualTo("other CreateUser");
+        assertRefused(
+                Status.Code.PERMISSION_DENIED,
+                () -> as(admin, "VIEWERVIEWERVIEWERVI").callIam(create));
+        assertRefused(Status.Code.PERMISSION_DENIED, () -> allowed(admin).callIam(list));
+    }
+
+    @Test
+    void callerFindsTheFoldersThatItsPoliciesName() {
+        createBucket("photos");
+        createBucket("inbox");
+        addApp(
+                "CARLACARLACARLACARLA",
+                AdminRole.NONE,
+                new AppPolicy("object:*", "photos/carla/*"),
+                new AppPolicy("object:*", "photos/carla/2026/*"),
+                new AppPolicy("object:write", "inbox/*"),
+                new AppPolicy("object:read", "photos/unlisted/*"),
+                new AppPolicy("object:*", "missing/*"));
+
+        assertThat(as(BucketServiceGrpc.newBlockingStub(channel), "CARLACARLACARLACARLA")
+                        .listAllowedFolders(ListAllowedFoldersRequest.getDefaultInstance())
+                        .getFoldersList())
+                .extracting(folder -> folder.getBucketName() + "/" + folder.getPrefix() + " " + folder.getMayList())
+                .containsExactly("inbox/ false", "photos/carla/ true");
     }
 
     @Test

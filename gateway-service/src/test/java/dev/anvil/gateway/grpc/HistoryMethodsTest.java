@@ -23,7 +23,6 @@ import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.memory.LargeMemory;
 import dev.anvil.gateway.memory.MemoryGateway;
-import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.sts.BranchCredentialIssuer;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
@@ -60,11 +59,8 @@ class HistoryMethodsTest {
     private final Map<String, Credential> credentials = new HashMap<>();
     private final SessionTokens tokens =
             new SessionTokens(List.of("0123456789abcdef"), gateway.clock, LargeMemory.account());
-    private final AccessKeyResolver keys = new AccessKeyResolver(
-            id -> Optional.ofNullable(credentials.get(id)),
-            _ -> Optional.empty(),
-            tokens,
-            S3Operation.appPolicyTranslator());
+    private final AccessKeyResolver keys =
+            new AccessKeyResolver(id -> Optional.ofNullable(credentials.get(id)), _ -> Optional.empty(), tokens);
     private final RecordingMetadata metadata = new RecordingMetadata();
     private final HistoryMethods methods = new HistoryMethods(
             metadata,

@@ -47,7 +47,8 @@ final class IsolationTest {
             AdminServiceGrpc.getServiceDescriptor());
 
     /** Methods that do not name the bucket of another tenant. */
-    private static final Set<String> ABOUT_THE_CALLER = Set.of("ListBuckets", "CreateBucket", "ListAllowedActions");
+    private static final Set<String> ABOUT_THE_CALLER =
+            Set.of("ListBuckets", "CreateBucket", "ListAllowedActions", "ListAllowedFolders");
 
     private static final List<String> READING_VERBS = List.of("List", "Get", "Find", "Count", "Test", "Verify");
 

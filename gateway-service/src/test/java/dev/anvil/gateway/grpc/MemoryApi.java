@@ -1,5 +1,6 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.api.v1.ListRequestsResponse;
 import dev.anvil.gateway.admission.AppRateLimiter;
 import dev.anvil.gateway.admission.MinRate;
 import dev.anvil.gateway.admission.RequestAdmission;
@@ -13,14 +14,17 @@ import dev.anvil.gateway.http.ClientAddressResolver;
 import dev.anvil.gateway.iam.PolicySimulator;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
 import dev.anvil.gateway.identityprovider.ProviderReport;
+import dev.anvil.gateway.memory.KeptRequests;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.object.ObjectCopying;
 import dev.anvil.gateway.s3.object.ObjectLookup;
 import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.metadata.v1.FindRequestsRequest;
 import dev.anvil.metadata.v1.GetTenantRequest;
 import dev.anvil.metadata.v1.ListRegionsRequest;
 import dev.anvil.metadata.v1.ListRegionsResponse;
+import dev.anvil.metadata.v1.RecentTrafficGrpc;
 import dev.anvil.metadata.v1.Region;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.Tenant;
@@ -67,6 +71,7 @@ final class MemoryApi implements AutoCloseable {
             new JwtAccessTokenCodec(AccessTokenSigningKey.of("0123456789abcdef"), List.of(), gateway.clock);
     final RequestAdmission admission = new RequestAdmission(3, Duration.ofMillis(50), MinRate.NONE);
     final RecordedActions identities = new RecordedActions();
+    final KeptRequests recent = new KeptRequests();
     private final Server server;
     private final Server metadata;
     final ManagedChannel channel;
@@ -80,6 +85,17 @@ final class MemoryApi implements AutoCloseable {
                         observer.onNext(ListRegionsResponse.newBuilder()
                                 .addRegions(Region.newBuilder().setName("eu-west-1"))
                                 .build());
+                        observer.onCompleted();
+                    }
+                })
+                .addService(new RecentTrafficGrpc.RecentTrafficImplBase() {
+                    /** Answers with the tenant that was asked for. */
+                    @Override
+                    public void findRequests(
+                            FindRequestsRequest request, StreamObserver<ListRequestsResponse> observer) {
+                        ListRequestsResponse.Builder response = ListRequestsResponse.newBuilder();
+                        response.addRequestsBuilder().setTenant(request.getTenantId());
+                        observer.onNext(response.build());
                         observer.onCompleted();
                     }
                 })
@@ -139,6 +155,8 @@ final class MemoryApi implements AutoCloseable {
                                 new ObjectDownload(buckets, lookup, gateway.reader, gateway.keys),
                                 admission)
                         .bindService()))
+                .addService(new RequestGrpcService(
+                        new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel)))
                 .addService(new AdminGrpcService(
                         new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel),
                         new StorageNodeClients(() -> ClusterView.EMPTY, _ -> metadataChannel),
@@ -147,6 +165,7 @@ final class MemoryApi implements AutoCloseable {
                                 directory,
                                 MemoryGateway.accessKeys(directory),
                                 new PolicySimulator(authorizer, gateway.buckets, gateway.clock)),
+                        (_, account, action, _) -> account.name() + " " + action,
                         new IdentityProviderAdministration(new TenantIamClient(identities), new NoReports()),
                         new IdentityImporter(new TenantIamClient(identities), identities),
                         new SettingAdministration(List.of(), new StoredSettings(List::of, () -> 0)),
@@ -159,7 +178,7 @@ final class MemoryApi implements AutoCloseable {
                         new ClientAddressResolver(List.of()),
                         gateway.clock))
                 .intercept(new LoopbackAddress())
-                .intercept(new GrpcAccessLog(meters))
+                .intercept(new GrpcAccessLog(meters, recent))
                 .intercept(new RequestIdServerInterceptor(new ClientFacingGrpcServices(PublicGrpcServices.PREFIXES)))
                 .build());
         channel = InProcessChannelBuilder.forName("api-" + System.identityHashCode(this))
@@ -211,7 +230,6 @@ final class MemoryApi implements AutoCloseable {
                     ? Optional.of(new Identity(
                             "arn:aws:iam::123456789012:user/minio/web",
                             new PrincipalPolicies(List.of(), null),
-                            List.of(),
                             List.of(),
                             ""))
                     : Optional.empty();

@@ -38,18 +38,18 @@ class PolicyExplainerTest {
 
     @ParameterizedTest
     @CsvSource({
-        "object:read,        photos/cat,              true,  policy object:read|photos/*",
-        "s3:GetObject,       arn:aws:s3:::photos/cat, true,  policy object:read|photos/*",
-        "object:list,        photos/2026/may,         true,  policy object:list|photos/2026/*",
+        "object:read,        photos/cat,              true,  of policy object-read-photos-",
+        "s3:GetObject,       arn:aws:s3:::photos/cat, true,  of policy object-read-photos-",
+        "object:list,        photos/2026/may,         true,  of policy object-list-photos-",
         "object:list,        photos/2025,             false, no policy allows it",
-        "policy:grant,       photos/cat,              true,  policy policy:grant|photos/*",
+        "policy:grant,       photos/cat,              true,  of policy policy-grant-photos-",
         "object:write,       photos/cat,              false, no policy allows it",
         "iam:CreateUser,     *,                       false, no policy allows it",
     })
     void namesTheDecidingPolicy(String action, String resource, boolean allowed, String reason) {
         TestPolicyResponse response = explainer.test(WEB, policy(action, resource));
         assertThat(response.getAllowed()).isEqualTo(allowed);
-        assertThat(response.getReason()).isEqualTo(reason);
+        assertThat(response.getReason()).contains(reason);
     }
 
     @Test

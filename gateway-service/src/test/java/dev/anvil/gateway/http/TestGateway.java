@@ -11,6 +11,7 @@ import dev.anvil.gateway.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.catalogue.RegionDirectory;
 import dev.anvil.gateway.catalogue.RoleSource;
 import dev.anvil.gateway.identityprovider.AccountOidcProviderSource;
+import dev.anvil.gateway.memory.KeptRequests;
 import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.BucketLookup;
 import dev.anvil.gateway.s3.Dispatcher;
@@ -166,6 +167,11 @@ final class TestGateway implements AutoCloseable {
         @Bean
         AccessLogs accessLogs(RegionName region, MemoryBudget memory) {
             return new AccessLogs(region, InstantSource.system(), memory);
+        }
+
+        @Bean
+        KeptRequests recentRequests() {
+            return new KeptRequests();
         }
 
         @Bean

@@ -21,7 +21,6 @@ import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
 import dev.anvil.gateway.s3.RequestOrigin;
-import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
 import dev.anvil.model.BucketName;
@@ -191,8 +190,7 @@ class IamApiTest {
                 "",
                 List.of(),
                 AdminRole.NONE);
-        Caller caller = new AccessKeyResolver(
-                        _ -> Optional.of(credential), _ -> Optional.empty(), tokens, S3Operation.appPolicyTranslator())
+        Caller caller = new AccessKeyResolver(_ -> Optional.of(credential), _ -> Optional.empty(), tokens)
                 .find("ASIA", tokens.issue(session).orElseThrow())
                 .owner();
         assertThat(error(caller, "CreateAccessKey")).isEqualTo("AccessDenied");
@@ -357,8 +355,7 @@ class IamApiTest {
                 "",
                 List.of(),
                 AdminRole.NONE);
-        Caller caller = new AccessKeyResolver(
-                        _ -> Optional.empty(), _ -> Optional.of(role), tokens, S3Operation.appPolicyTranslator())
+        Caller caller = new AccessKeyResolver(_ -> Optional.empty(), _ -> Optional.of(role), tokens)
                 .find("ASIA", tokens.issue(session).orElseThrow())
                 .owner();
         assertThat(error(caller, "CreateUser", "UserName", "carol")).isEmpty();
@@ -485,8 +482,8 @@ class IamApiTest {
         @Override
         public Optional<Identity> find(TenantId account, Kind kind, String name) {
             return Optional.ofNullable(users.get(name))
-                    .map(policies -> new Identity(
-                            ARN + "user/" + name, policies, List.of(), List.of(), boundaries.getOrDefault(name, "")));
+                    .map(policies ->
+                            new Identity(ARN + "user/" + name, policies, List.of(), boundaries.getOrDefault(name, "")));
         }
 
         @Override

@@ -55,7 +55,7 @@ class SimulatePolicyActionsTest {
         "s3:PutObject,         photos/cat, implicitDeny, '',                                    ''",
         "s3:DeleteObject,      photos/cat, explicitDeny, BucketPolicy,                          resource",
         "s3:ListBucket,        photos,     allowed,      BucketPolicy,                          resource",
-        "s3:DeleteBucket,      photos,     allowed,      bucket:delete|photos,                  user",
+        "s3:DeleteBucket,      photos,     allowed,      removers,                  user",
         "s3:GetObjectTagging,  photos/cat, explicitDeny, arn:aws:iam::aws:policy/NoTags,        aws-managed",
     })
     void explainsDecisionsAboutRequestsOfUser(
@@ -244,10 +244,11 @@ class SimulatePolicyActionsTest {
                                     List.of(
                                             new PrincipalPolicies.Named("readers", allow("s3:GetObject")),
                                             new PrincipalPolicies.Named(
+                                                    "removers", new AppPolicy("bucket:delete", "photos").document()),
+                                            new PrincipalPolicies.Named(
                                                     "arn:aws:iam::aws:policy/NoTags",
                                                     allow("s3:GetObjectTagging").replace("Allow", "Deny"))),
                                     boundary),
-                            List.of(new AppPolicy("bucket:delete", "photos")),
                             List.of(),
                             ""))
                     : Optional.empty();

@@ -205,8 +205,7 @@ public final class MemoryGateway implements AutoCloseable {
         return new AccessKeyResolver(
                 credentials,
                 _ -> Optional.empty(),
-                new SessionTokens(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account()),
-                S3Operation.appPolicyTranslator());
+                new SessionTokens(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account()));
     }
 
     private static String accountId(String tenant) {

@@ -18,7 +18,6 @@ import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
 import dev.anvil.gateway.s3.RequestOrigin;
-import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.s3.xml.XmlWriter;
@@ -48,8 +47,8 @@ class RoleSessionIssuerTest {
     private final Map<String, Role> roles = new HashMap<>();
     private final SessionTokens tokens =
             new SessionTokens(List.of("0123456789abcdef"), InstantSource.fixed(NOW), LargeMemory.account());
-    private final AccessKeyResolver keys = new AccessKeyResolver(
-            _ -> Optional.of(EVE), id -> Optional.ofNullable(roles.get(id)), tokens, S3Operation.appPolicyTranslator());
+    private final AccessKeyResolver keys =
+            new AccessKeyResolver(_ -> Optional.of(EVE), id -> Optional.ofNullable(roles.get(id)), tokens);
     private final RoleSessionIssuer sessions = new RoleSessionIssuer(
             new RoleSource() {
                 @Override

@@ -1,6 +1,7 @@
 package dev.anvil.client;
 
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.admin.v1.CountNodeShardsRequest;
 import dev.anvil.admin.v1.CreateIdentityProviderRequest;
 import dev.anvil.admin.v1.CreateTenantBucketRequest;
@@ -8,6 +9,7 @@ import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
 import dev.anvil.admin.v1.GetCallerRequest;
 import dev.anvil.admin.v1.ImportIdentityRequest;
 import dev.anvil.admin.v1.ListIdentityProvidersRequest;
+import dev.anvil.admin.v1.ListTenantRequestsRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
 import dev.anvil.admin.v1.TestPolicyResponse;
 import dev.anvil.membership.v1.GetViewRequest;
@@ -67,6 +69,8 @@ import dev.anvil.metadata.v1.UpdateBucketRequest;
 import dev.anvil.metadata.v1.UpdateRegionRequest;
 import dev.anvil.metadata.v1.UpdateTenantRequest;
 import dev.anvil.model.AppPolicy;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -177,6 +181,16 @@ public final class AdminServiceClient {
             page.getTenantsList().stream().map(TenantInfo::of).forEach(tenants::add);
         } while (page.getMore() && page.getTenantsCount() > 0);
         return tenants;
+    }
+
+    /** Returns the names of the first tenants. */
+    public List<String> tenantNames(int limit) {
+        return withDeadline()
+                .listTenants(ListTenantsRequest.newBuilder().setLimit(limit).build())
+                .getTenantsList()
+                .stream()
+                .map(tenant -> tenant.getName())
+                .toList();
     }
 
     public void deleteTenant(String name) {
@@ -373,6 +387,35 @@ public final class AdminServiceClient {
     public AppAdminRole role() {
         return AppAdminRole.of(
                 withDeadline().getCaller(GetCallerRequest.getDefaultInstance()).getAdminRole());
+    }
+
+    /** Returns the name of the tenant that the caller belongs to. */
+    public String ownTenant() {
+        return withDeadline().getCaller(GetCallerRequest.getDefaultInstance()).getTenant();
+    }
+
+    /** Executes an action of IAM with all permissions in the account of a tenant, and returns its result. */
+    public XmlResponseElement callIam(String tenant, String action, Map<String, String> parameters) {
+        try {
+            return XmlResponseElement.parse(withDeadline()
+                    .callIam(CallIamRequest.newBuilder()
+                            .setTenant(tenant)
+                            .setAction(action)
+                            .putAllParameters(parameters)
+                            .build())
+                    .getResult());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the result of " + action + " is not valid XML", e);
+        }
+    }
+
+    /** Returns the newest 100 requests of a tenant that match, or of all tenants if the name is empty. */
+    public List<RequestInfo> requests(String tenant, RequestFilter filter) {
+        return RequestInfo.of(withDeadline()
+                .listRequests(ListTenantRequestsRequest.newBuilder()
+                        .setTenant(tenant)
+                        .setFilter(filter.message())
+                        .build()));
     }
 
     public PolicyTestResult testPolicy(String tenant, String app, AppPolicy policy) {

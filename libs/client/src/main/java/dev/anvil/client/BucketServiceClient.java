@@ -5,6 +5,7 @@ import dev.anvil.api.v1.CreateBucketRequest;
 import dev.anvil.api.v1.DeleteBucketRequest;
 import dev.anvil.api.v1.DescribeBucketRequest;
 import dev.anvil.api.v1.DescribeBucketResponse;
+import dev.anvil.api.v1.ListAllowedFoldersRequest;
 import dev.anvil.api.v1.ListBucketsRequest;
 import dev.anvil.api.v1.ListBucketsResponse;
 import dev.anvil.api.v1.SetPublicAccessRequest;
@@ -65,6 +66,17 @@ public final class BucketServiceClient {
                 response.getBytes(),
                 response.getPublic(),
                 Set.copyOf(response.getAllowedActionsList()));
+    }
+
+    /** Returns up to 100 folders in which the caller may list or write, even if it may not list buckets. */
+    public List<AllowedFolderInfo> allowedFolders() {
+        return withDeadline()
+                .listAllowedFolders(ListAllowedFoldersRequest.getDefaultInstance())
+                .getFoldersList()
+                .stream()
+                .map(folder -> new AllowedFolderInfo(
+                        folder.getBucketName(), folder.getPrefix(), folder.getMayList(), folder.getMayWrite()))
+                .toList();
     }
 
     public List<BucketEntry> list(String prefix) {

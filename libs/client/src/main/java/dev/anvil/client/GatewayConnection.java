@@ -8,6 +8,7 @@ import dev.anvil.api.v1.GetAccessTokenResponse;
 import dev.anvil.api.v1.HistoryServiceGrpc;
 import dev.anvil.api.v1.ListAllowedActionsRequest;
 import dev.anvil.api.v1.ObjectServiceGrpc;
+import dev.anvil.api.v1.RequestServiceGrpc;
 import dev.anvil.client.history.HistoryServiceClient;
 import io.grpc.CallCredentials;
 import io.grpc.ChannelCredentials;
@@ -110,6 +111,14 @@ public final class GatewayConnection implements AutoCloseable {
                         .setResource(resource)
                         .build())
                 .getAllowedList());
+    }
+
+    /** Returns the newest 100 requests of the caller's tenant that match. Needs {@code anvil:ListRequests}. */
+    public List<RequestInfo> requests(RequestFilter filter) {
+        return RequestInfo.of(RequestServiceGrpc.newBlockingStub(channel)
+                .withCallCredentials(credentials)
+                .withDeadlineAfter(TOKEN_DEADLINE_SECONDS, TimeUnit.SECONDS)
+                .listRequests(filter.message()));
     }
 
     public BucketServiceClient buckets() {

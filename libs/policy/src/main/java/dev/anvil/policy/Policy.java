@@ -83,6 +83,20 @@ public record Policy(List<Statement> statements) {
                         && statement.actions().matches(name));
     }
 
+    /**
+     * Returns the resources of the allowing statements, each up to its first wildcard, for which an asterisk stands.
+     * This tells where to look; only {@link #evaluate} tells what is allowed.
+     */
+    public List<String> allowedResourceStarts(ConditionContext conditionKeys, int limit) {
+        CachedConditionKeys cached = CachedConditionKeys.of(conditionKeys);
+        return statements.stream()
+                .filter(statement -> statement.effect() == Effect.ALLOW)
+                .flatMap(statement -> statement.resources().starts(cached).stream())
+                .distinct()
+                .limit(limit)
+                .toList();
+    }
+
     /** Returns whether the policy allows anything to all users. */
     public boolean isPublic() {
         return statements.stream().anyMatch(Statement::isPublic);

@@ -65,12 +65,19 @@ final class PolicyReader {
                 throw new MalformedPolicyException("Statement IDs (SID) in a single policy must be unique.");
             }
             String label = "statement " + (statements.size() + 1) + (sid.isEmpty() ? "" : " (" + sid + ")");
-            statements.add(statement(new DecisionReason(kind, name, label + " of " + kind.describe(name)), statement));
+            String text = label + " of " + kind.describe(name);
+            statements.add(statement(new DecisionReason(kind, name, text, document, statements.size()), statement));
         }
         if (statements.isEmpty()) {
             throw new MalformedPolicyException("Missing required field Statement");
         }
         return new Policy(statements);
+    }
+
+    /** @param document a valid policy */
+    static String statementAt(String document, int index) {
+        JsonNode statements = JSON.readTree(document).path("Statement");
+        return (statements.isArray() ? statements.path(index) : statements).toString();
     }
 
     private static JsonNode json(String document) throws MalformedPolicyException {

@@ -5,7 +5,7 @@ public record PolicyResult(PolicyDecision decision, DecisionReason reason) {
     public static final PolicyResult NO_MATCH =
             new PolicyResult(PolicyDecision.NO_MATCH, DecisionReason.of("no policy allows it"));
 
-    static final PolicyResult OUTSIDE_LIMITS = new PolicyResult(
+    public static final PolicyResult OUTSIDE_LIMITS = new PolicyResult(
             PolicyDecision.NO_MATCH,
             DecisionReason.of("the permissions boundary or a session policy does not allow it"));
 

@@ -54,10 +54,13 @@ final class PolicySupersetCheck {
 
     /**
      * An asterisk of the other pattern is an ordinary character here, which only an asterisk matches. A question mark
-     * could match it too, and the value of a variable depends on the principal.
+     * or a quoted asterisk could match it too, and the value of a variable depends on the principal.
      */
     private static boolean covers(String pattern, String other) {
-        return pattern.indexOf('?') < 0 && !pattern.contains("${") && Wildcard.matches(pattern, other);
+        return pattern.indexOf('?') < 0
+                && pattern.indexOf('\0') < 0
+                && !pattern.contains("${")
+                && Wildcard.matches(pattern, other);
     }
 
     /** Two patterns can only overlap if the literal start of one of them is a prefix of the other's literal start. */

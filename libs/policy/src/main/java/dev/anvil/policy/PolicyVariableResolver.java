@@ -41,6 +41,20 @@ final class PolicyVariableResolver {
         return result.append(text, from, text.length()).toString();
     }
 
+    /** Replaces the variables for single characters. Returns null if the text has others. */
+    static @Nullable String withoutVariables(String text, UnaryOperator<String> quote) {
+        StringBuilder result = new StringBuilder();
+        int from = 0;
+        for (int variable = text.indexOf("${"); variable >= 0; variable = text.indexOf("${", from)) {
+            if (!text.startsWith("}", variable + 3) || "*?$".indexOf(text.charAt(variable + 2)) < 0) {
+                return null;
+            }
+            result.append(text, from, variable).append(quote.apply(text.substring(variable + 2, variable + 3)));
+            from = variable + 4;
+        }
+        return result.append(text, from, text.length()).toString();
+    }
+
     private static @Nullable String value(String name, ConditionContext conditionKeys) {
         if (name.equals("*") || name.equals("?") || name.equals("$")) {
             return name;

@@ -1,6 +1,7 @@
 package dev.anvil.policy;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +34,13 @@ record ResourcePatterns(boolean negated, List<Pattern> patterns) {
 
     static ResourcePatterns of(boolean negated, List<String> texts) {
         return new ResourcePatterns(
-                negated,
-                texts.stream()
-                        .map(text -> new Pattern(text, text.contains("${") ? null : Wildcard.of(text)))
-                        .toList());
+                negated, texts.stream().map(ResourcePatterns::pattern).toList());
+    }
+
+    /** Variables that only stand for a character are replaced at once, so that the pattern can be compared. */
+    private static Pattern pattern(String text) {
+        String constant = PolicyVariableResolver.withoutVariables(text, Wildcard::quote);
+        return constant == null ? new Pattern(text, null) : new Pattern(constant, Wildcard.of(constant));
     }
 
     /**
@@ -53,6 +57,21 @@ record ResourcePatterns(boolean negated, List<Pattern> patterns) {
             }
         }
         return negated;
+    }
+
+    List<String> starts(CachedConditionKeys conditionKeys) {
+        if (negated) {
+            return List.of("*");
+        }
+        try {
+            return patterns.stream()
+                    .flatMap(pattern -> Stream.ofNullable(pattern.resolve(conditionKeys)))
+                    .map(Wildcard::start)
+                    .toList();
+        } catch (UndecidableConditionException _) {
+            // Such a statement allows nothing.
+            return List.of();
+        }
     }
 
     /** @param widens whether more is allowed if the pattern matches */

@@ -58,6 +58,18 @@ final class Wildcard {
         return tokens.length;
     }
 
+    /** Returns the characters before the first wildcard, followed by an asterisk if there is one. */
+    String start() {
+        StringBuilder start = new StringBuilder();
+        for (int token : tokens) {
+            if (token < 0) {
+                return start.append('*').toString();
+            }
+            start.append((char) token);
+        }
+        return start.toString();
+    }
+
     boolean matches(String text) {
         return matchesEverything || matches(tokens, text);
     }

@@ -31,9 +31,10 @@ final class AppRowMapper {
                     where r.access_key_id = access_key.access_key_id and r.retires > now()) as retiring,
                 tenant.tenant_id, tenant.name as tenant_name, tenant.display_name, tenant.email, tenant.canonical_id,
                 tenant.account_id, tenant.created as tenant_created, tenant.quota_bytes, tenant.quota_objects,
-                array(select action from short_policy p where p.user_id = identity_id order by action, resource) as actions,
-                array(select resource from short_policy p where p.user_id = identity_id order by action, resource)
-                    as resources
+                array(select short_action from inline_policy p where p.identity_id = app.identity_id
+                    and short_action is not null order by short_action, short_resource) as actions,
+                array(select short_resource from inline_policy p where p.identity_id = app.identity_id
+                    and short_action is not null order by short_action, short_resource) as resources
             from access_key join identity app on app.identity_id = access_key.user_id join tenant using (tenant_id)
             """;
 

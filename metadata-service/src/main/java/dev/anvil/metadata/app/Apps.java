@@ -218,8 +218,10 @@ public final class Apps {
                 throw RefusalReason.LIMIT_EXCEEDED.failure("app '" + name + "' has " + NewApp.MAX_POLICIES
                         + " policies, which is the maximum; use wildcards");
             }
-            insertPolicy(app.id().value(), policy);
-            notifier.credentialsChanged(List.of(app.clientId().value()));
+            if (!app.policies().contains(policy)) {
+                insertPolicy(app.id().value(), policy);
+            }
+            changes.identityChanged(app.id().value());
             return get(tenant, name);
         });
     }
@@ -228,20 +230,12 @@ public final class Apps {
     public App revoke(TenantName tenant, AppName name, AppPolicy policy) {
         return transactions.execute(_ -> {
             App app = getForUpdate(tenant, name);
-            jdbc.sql("delete from short_policy where user_id = ? and action = ? and resource = ?")
+            jdbc.sql("delete from inline_policy where identity_id = ? and short_action = ? and short_resource = ?")
                     .params(app.id().value(), policy.action(), policy.resource())
                     .update();
-            notifier.credentialsChanged(List.of(app.clientId().value()));
+            changes.identityChanged(app.id().value());
             return get(tenant, name);
         });
-    }
-
-    /** Returns the policies of a user in the short form. */
-    public List<AppPolicy> policies(UUID user) {
-        return jdbc.sql("select action, resource from short_policy where user_id = ? order by action, resource")
-                .param(user)
-                .query((row, _) -> new AppPolicy(row.getString("action"), row.getString("resource")))
-                .list();
     }
 
     public ResolvedCredential credential(ClientId clientId) {
@@ -321,10 +315,17 @@ public final class Apps {
         return get(tenant, name);
     }
 
+    /** Never replaces a document, which may deny something since it was edited. */
     private void insertPolicy(UUID app, AppPolicy policy) {
-        jdbc.sql("insert into short_policy (user_id, action, resource) values (?, ?, ?) on conflict do nothing")
-                .params(app, policy.action(), policy.resource())
+        int inserted = jdbc.sql("""
+                        insert into inline_policy (identity_id, name, document, short_action, short_resource)
+                        values (?, ?, ?, ?, ?) on conflict do nothing""")
+                .params(app, policy.name(), policy.document(), policy.action(), policy.resource())
                 .update();
+        if (inserted == 0) {
+            throw RefusalReason.ALREADY_EXISTS.failure("the inline policy " + policy.name() + " for " + policy
+                    + " exists and was edited: change or delete it in the console or with `aws iam`");
+        }
     }
 
     private static @Nullable Timestamp timestamp(@Nullable Instant instant) {

@@ -5,6 +5,7 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.MigrationState;
+import org.flywaydb.core.api.migration.JavaMigration;
 
 /**
  * The global and the regional database schema. Versioned migrations create tables and indexes, repeatable ones define
@@ -25,11 +26,18 @@ public enum Schema {
      * an older release does not touch the schema, because it would replace the newer functions with its own.
      */
     public void migrate(DataSource dataSource) {
-        Flyway flyway =
-                Flyway.configure().dataSource(dataSource).locations(migrations).load();
+        Flyway flyway = Flyway.configure()
+                .dataSource(dataSource)
+                .locations(migrations)
+                .javaMigrations(javaMigrations())
+                .load();
         if (!isLater(flyway.info())) {
             flyway.migrate();
         }
+    }
+
+    private JavaMigration[] javaMigrations() {
+        return this == GLOBAL ? new JavaMigration[] {new ShortPolicyMigration()} : new JavaMigration[0];
     }
 
     private static boolean isLater(MigrationInfoService schema) {

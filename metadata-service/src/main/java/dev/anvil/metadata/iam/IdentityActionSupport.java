@@ -76,7 +76,8 @@ final class IdentityActionSupport {
     void requireControl(IamCall call, Identity user) {
         if (user.user() != null
                 && user.user().adminRole() != AdminRole.NONE
-                && caller(call)
+                // With the administration API, the caller can belong to another account.
+                && rows.findByUniqueId(call.userId())
                         .filter(caller -> caller.user() != null && caller.user().adminRole() == AdminRole.SUPER_ADMIN)
                         .isEmpty()) {
             throw new IamFailure(

@@ -68,11 +68,14 @@ final class IdentityPolicyActions implements IamActionFamily {
         Identity identity = identities.get(call, kind);
         jdbc.sql("""
                         insert into inline_policy (identity_id, name, document) values (?, ?, ?)
-                        on conflict (identity_id, name) do update set document = excluded.document""")
+                        on conflict (identity_id, name) do update
+                        set document = excluded.document, short_action = null, short_resource = null""")
                 .params(identity.identityId(), call.name("PolicyName"), call.text("PolicyDocument"))
                 .update();
+        // Policies that were given in the short form are limited by their number instead.
         IamQuota.INLINE_POLICIES_SIZE.require(
-                jdbc.sql("select sum(length(document)) from inline_policy where identity_id = ?")
+                jdbc.sql(
+                                "select sum(length(document)) from inline_policy where identity_id = ? and short_action is null")
                         .param(identity.identityId())
                         .query(Long.class)
                         .single(),

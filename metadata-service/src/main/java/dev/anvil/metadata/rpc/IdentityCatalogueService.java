@@ -3,7 +3,6 @@ package dev.anvil.metadata.rpc;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.catalogue.peer.PostgresTextValidator;
-import dev.anvil.metadata.app.Apps;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.iam.IamActionExecutor;
 import dev.anvil.metadata.iam.IamActionResponse;
@@ -43,21 +42,18 @@ final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatal
     private final AuthorizationLookup authorizationLookup;
     private final OidcProviderRows providers;
     private final Tenants tenants;
-    private final Apps apps;
 
     IdentityCatalogueService(
             IamActionExecutor actions,
             IdentityRows identities,
             AuthorizationLookup authorizationLookup,
             OidcProviderRows providers,
-            Tenants tenants,
-            Apps apps) {
+            Tenants tenants) {
         this.actions = actions;
         this.identities = identities;
         this.authorizationLookup = authorizationLookup;
         this.providers = providers;
         this.tenants = tenants;
-        this.apps = apps;
     }
 
     @Override
@@ -123,9 +119,6 @@ final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatal
                 dev.anvil.metadata.v1.Identity.newBuilder()
                         .setArn(identity.arn(tenant.accountId()))
                         .setPolicies(IdentityProtoConverter.policies(authorization))
-                        .addAllShortPolicies(apps.policies(identity.identityId()).stream()
-                                .map(AppProtoConverter::toProto)
-                                .toList())
                         .addAllTags(IdentityProtoConverter.tags(authorization))
                         .setBoundaryArn(Objects.requireNonNullElse(identity.boundary(), ""))
                         .build());

@@ -3,21 +3,34 @@ package dev.anvil.metadata.rpc;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.anvil.api.v1.ListRequestsRequest;
+import dev.anvil.api.v1.ListRequestsResponse;
+import dev.anvil.api.v1.RecentRequest;
+import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.usage.RecentRequestRows;
 import dev.anvil.metadata.usage.TrafficSamples;
+import dev.anvil.metadata.v1.FindRequestsRequest;
 import dev.anvil.metadata.v1.GetTrafficRequest;
 import dev.anvil.metadata.v1.GetTrafficResponse;
 import dev.anvil.metadata.v1.RecentTrafficGrpc.RecentTrafficImplBase;
+import dev.anvil.metadata.v1.ReportRequestsRequest;
+import dev.anvil.metadata.v1.ReportRequestsResponse;
 import dev.anvil.metadata.v1.ReportTrafficRequest;
 import dev.anvil.metadata.v1.ReportTrafficResponse;
+import dev.anvil.metadata.v1.ReportedRequest;
 import dev.anvil.metadata.v1.TrafficSample;
+import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.message.UuidBytes;
 import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 @Component
@@ -27,9 +40,15 @@ final class RecentTrafficService extends RecentTrafficImplBase {
     /** Several times the size of a sample with large numbers. */
     private static final int MAX_SAMPLE_BYTES = 1_000;
 
-    private final TrafficSamples samples;
+    private static final int MAX_REPORTED_REQUESTS = 300;
+    private static final int MAX_FOUND_REQUESTS = 100;
+    private static final int MAX_STATUS = 999;
 
-    RecentTrafficService(TrafficSamples samples) {
+    private final TrafficSamples samples;
+    private final RecentRequestRows requests;
+
+    RecentTrafficService(TrafficSamples samples, RecentRequestRows requests) {
+        this.requests = requests;
         this.samples = samples;
     }
 
@@ -58,6 +77,55 @@ final class RecentTrafficService extends RecentTrafficImplBase {
         UnaryResponseSender.send(
                 observer,
                 GetTrafficResponse.newBuilder().addAllSamples(sums.values()).build());
+    }
+
+    @Override
+    public void reportRequests(ReportRequestsRequest report, StreamObserver<ReportRequestsResponse> observer) {
+        if (report.getRequestsCount() > MAX_REPORTED_REQUESTS) {
+            throw ServiceFailure.invalid("a report has at most " + MAX_REPORTED_REQUESTS + " requests");
+        }
+        requests.store(
+                report.getRequestsList().stream().map(RecentTrafficService::row).toList());
+        UnaryResponseSender.send(observer, ReportRequestsResponse.getDefaultInstance());
+    }
+
+    private static RecentRequestRows.Row row(ReportedRequest reported) {
+        RecentRequest request = reported.getRequest();
+        return new RecentRequestRows.Row(
+                tenant(reported.getTenantId()),
+                Instant.ofEpochMilli(request.getEndedMillis()),
+                PostgresTextValidator.of("the request id", request.getRequestId()),
+                PostgresTextValidator.of("the user", request.getUser()),
+                PostgresTextValidator.of("the bucket", request.getBucket()),
+                request.getStatus(),
+                request.toByteArray());
+    }
+
+    @Override
+    public void findRequests(FindRequestsRequest request, StreamObserver<ListRequestsResponse> observer) {
+        ListRequestsRequest filter = request.getFilter();
+        List<byte[]> found = requests.find(
+                new RecentRequestRows.Filter(
+                        tenant(request.getTenantId()),
+                        PostgresTextValidator.of("the request id", filter.getRequestId()),
+                        PostgresTextValidator.of("the user", filter.getUser()),
+                        PostgresTextValidator.of("the bucket", filter.getBucket()),
+                        filter.getMinStatus(),
+                        filter.getMaxStatus() == 0 ? MAX_STATUS : filter.getMaxStatus()),
+                MAX_FOUND_REQUESTS);
+        ListRequestsResponse.Builder response = ListRequestsResponse.newBuilder();
+        try {
+            for (byte[] stored : found) {
+                response.addRequests(RecentRequest.parseFrom(stored));
+            }
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("the table recent_request contains an invalid request", e);
+        }
+        UnaryResponseSender.send(observer, response.build());
+    }
+
+    private static @Nullable UUID tenant(String id) {
+        return id.isEmpty() ? null : read(id, TenantId::parse).value();
     }
 
     private static TrafficSample parse(byte[] stored) {

@@ -2,6 +2,7 @@ package dev.anvil.metadata.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.model.AppPolicy;
 import dev.anvil.model.task.TaskType;
 import java.util.Collections;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -82,6 +84,31 @@ class SchemaIT {
                     .as(type.name())
                     .isEqualTo(type.number());
         }
+    }
+
+    @Test
+    void shortPoliciesOfAnEarlierSchemaBecomeInlinePolicies() {
+        TestPostgres database = TestPostgres.empty();
+        Flyway.configure()
+                .dataSource(database.dataSource())
+                .locations("classpath:db/global")
+                .target("8")
+                .load()
+                .migrate();
+        JdbcClient jdbc = JdbcClient.create(database.dataSource());
+        jdbc.sql("""
+                alter table short_policy drop constraint short_policy_user_id_fkey;
+                alter table inline_policy drop constraint inline_policy_identity_id_fkey;
+                insert into short_policy values (gen_random_uuid(), 'object:read', 'photos/*')""").update();
+
+        Schema.GLOBAL.migrate(database.dataSource());
+
+        AppPolicy policy = new AppPolicy("object:read", "photos/*");
+        assertThat(jdbc.sql("select name, document, short_action, short_resource from inline_policy")
+                        .query()
+                        .singleRow()
+                        .values())
+                .containsExactly(policy.name(), policy.document(), policy.action(), policy.resource());
     }
 
     @Test

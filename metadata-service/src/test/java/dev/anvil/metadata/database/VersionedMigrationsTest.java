@@ -28,6 +28,7 @@ class VersionedMigrationsTest {
             entry("global/V6__settings.sql", "144fe8dbe16481a4a79ee829f1a244aa60a279677e499379aae624fe478d1c37"),
             entry("global/V7__deleted_buckets.sql", "b84e009955b9ff0fc47543c25a7c6643bc31be0902acdf3edf3c4b1e88a882da"),
             entry("global/V8__rebalance_tasks.sql", "5b853e2ebb238b41899a1419590c43d95ab89a98b3b19c0ffbe28c0efff971ce"),
+            entry("global/V9__short_forms.sql", "9d9f59761e161ae5d5f24ddf8cf6f5fd521035d68c084fabbd512ca0209037d5"),
             entry("regional/V1__tables.sql", "b58eaef4669d7bb6c0a1c8895d75be66d094cc9b6650979442fb1ee48d77bda6"),
             entry("regional/V2__replication.sql", "abea57b39ec2c67a1d1fa3572dee47d1ce914737c079a808a7f9c4bd02900ed8"),
             entry("regional/V3__events.sql", "3eab345d4ac25217ce7ac2e26edac89d75a01826f30de8b871e7d5de019c9797"),
@@ -42,7 +43,10 @@ class VersionedMigrationsTest {
             entry("regional/V8__rebalancing.sql", "0b87b535e8ebb4ad8130b6ba437d4acec1391ec5125bb8f9d450084cea614261"),
             entry(
                     "regional/V9__quotas_of_changes.sql",
-                    "d265b40a440243db685eb0e1df9ebba0a5fa4c4071201336c31e3642361f0e80"));
+                    "d265b40a440243db685eb0e1df9ebba0a5fa4c4071201336c31e3642361f0e80"),
+            entry(
+                    "regional/V10__recent_requests.sql",
+                    "77ce46f1a6409604d9fd68641d54610b28de86413e4b4d023124f03fac16f862"));
 
     @Test
     void noMigrationWasEdited() throws IOException {

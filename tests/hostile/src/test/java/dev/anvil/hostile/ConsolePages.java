@@ -19,6 +19,7 @@ final class ConsolePages implements Attack {
             "/buckets/public/settings/lifecycle",
             "/access/policies",
             "/access/users",
+            "/requests",
             "/admin/overview",
             "/admin/cluster",
             "/admin/audit",

@@ -157,6 +157,7 @@ enum Scenario {
             "grpc anvil.v1.BucketService",
             "grpc anvil.v1.HistoryService",
             "grpc anvil.v1.ObjectService",
+            "grpc anvil.v1.RequestService",
             "grpc anvil.admin.v1.AdminService"),
     FORMS_OF_APIS(
             ANONYMOUS,

@@ -57,7 +57,7 @@ public final class AccessLogs {
     private final LongAdder lostBytes = new LongAdder();
 
     public AccessLogs(RegionName region, InstantSource clock, MemoryBudget budget) {
-        this.memory = budget.openShare("access-logs", MemoryArea.HEAP, 3);
+        this.memory = budget.openShare("access-logs", MemoryArea.HEAP, 2);
         this.region = region;
         this.clock = clock;
     }

@@ -1,10 +1,10 @@
 package dev.anvil.gateway.s3.logging;
 
 import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
 import dev.anvil.gateway.s3.AccessCheck;
-import dev.anvil.policy.AppPolicyTranslator;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.policy.Policy;
 import dev.anvil.policy.PolicyDecision;
@@ -33,7 +33,7 @@ public final class LogDeliveryPermission {
 
     public boolean isGranted(Bucket source, Bucket target, String prefix) {
         Policy policy = access.accessControlOf(target).policy();
-        String resource = AppPolicyTranslator.ARN + target.name() + "/" + prefix;
+        String resource = Resource.ARN + target.name() + "/" + prefix;
         PolicyDecision decision = policy.decide(request(RequestPrincipal.service(SERVICE), resource, source));
         // A denial for all principals also applies to services.
         return decision != PolicyDecision.NO_MATCH
@@ -43,7 +43,7 @@ public final class LogDeliveryPermission {
 
     private PolicyRequest request(RequestPrincipal principal, String resource, Bucket source) {
         ConditionContext conditionKeys = key -> switch (key.toLowerCase(Locale.ROOT)) {
-            case "aws:sourcearn" -> List.of(AppPolicyTranslator.ARN + source.name());
+            case "aws:sourcearn" -> List.of(Resource.ARN + source.name());
             case "aws:sourceaccount" ->
                 tenants.findByCanonicalId(source.ownerId())
                         .map(Tenant::accountNames)

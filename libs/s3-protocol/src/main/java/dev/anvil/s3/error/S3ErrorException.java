@@ -21,7 +21,8 @@ public final class S3ErrorException extends RuntimeException {
     }
 
     public S3ErrorException(S3ErrorCode code, String message, Throwable cause) {
-        super(message, cause);
+        // Only errors of the server are logged with their stack trace.
+        super(message, cause, true, code.status() >= 500);
         this.code = code;
     }
 

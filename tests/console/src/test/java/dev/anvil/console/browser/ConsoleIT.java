@@ -1014,26 +1014,86 @@ class ConsoleIT {
     }
 
     @Test
-    void createsTenantsAndAppsAndExplainsDecisions() {
+    void administratorManagesTheUsersOfAnotherTenant() {
         signIn();
+        page.navigate("/access/users/admin");
+        assertThat(page.getByText("Allows everything")).isVisible();
+        link("Access").click();
         link("Tenants").click();
         click("Create tenant");
         page.getByRole(AriaRole.DIALOG).getByLabel("Name").fill("research");
         page.getByRole(AriaRole.DIALOG).getByText("Create tenant").last().click();
-        assertThat(heading("research")).isVisible();
-        click("Create app");
-        page.getByRole(AriaRole.DIALOG).getByLabel("Name").fill("reader");
-        page.getByRole(AriaRole.DIALOG).getByLabel("Permissions").fill("object:read|*");
-        page.getByRole(AriaRole.DIALOG).getByText("Create app").last().click();
-        assertThat(page.getByText("It is not shown again")).isVisible();
+        assertThat(heading("No users yet")).isVisible();
+        createUserInTheDialog("analyst", "READ", "samples", "");
+        link("Done").click();
 
-        page.navigate("/admin/policy-test?app=research/reader&action=object:write&resource=photos/cat.jpg");
-        assertThat(heading("Denied")).isVisible();
+        assertThat(page.getByText("May read samples")).isVisible();
+        assertMay("Allowed", "s3:GetObject", "samples/cat.jpg");
+        assertMay("Denied", "s3:PutObject", "samples/cat.jpg");
+        try (GatewayConnection api = store.api()) {
+            var _ = api.administration().grant("research", "analyst", AppPolicy.parse("object:delete|samples/*"));
+        }
+        page.reload();
+        assertThat(page.getByText("Allows s3:DeleteObject, s3:DeleteObjectVersion on samples/*"))
+                .isVisible();
         link("Audit log").click();
-        page.getByLabel("Search").fill("research/reader");
+        page.getByLabel("Search").fill("research/analyst");
         assertThat(page.locator("#entries tbody tr")).hasCount(1);
         link("Tasks").click();
         assertThat(heading("Tasks")).isVisible();
+    }
+
+    /** Returns the access key and the secret. */
+    private List<String> createUserInTheDialog(String name, String level, String bucket, String folder) {
+        click("Create user");
+        Locator dialog = page.getByRole(AriaRole.DIALOG);
+        dialog.getByLabel("Name").fill(name);
+        dialog.getByLabel("What is allowed").selectOption(level);
+        dialog.getByLabel("Folder").fill(folder);
+        dialog.getByLabel("Bucket").fill(bucket);
+        assertThat(dialog.getByLabel("The resulting policy")).containsText("arn:aws:s3:::" + bucket + "/" + folder);
+        dialog.getByText("Create user").last().click();
+        assertThat(page.getByText("It is not shown again")).isVisible();
+        return page.locator("main code").allTextContents();
+    }
+
+    @Test
+    void userOfOneFolderFindsItAndADeniedRequestIsExplainedAndAllowed() throws IOException {
+        signIn();
+        createBucket("team-files");
+        upload("rules.txt", "Be kind");
+        link("Access").click();
+        List<String> key = createUserInTheDialog("carla", "WRITE", "team-files", "carla");
+        assertThat(Files.readString(
+                        page.waitForDownload(() -> link("Download").click()).path()))
+                .contains("AWS_SECRET_ACCESS_KEY=" + key.get(1));
+        assertAccessible();
+
+        context.clearCookies();
+        signIn(key.get(0), key.get(1));
+        assertThat(link("Access")).hasCount(0);
+        assertThat(link("Requests")).hasCount(0);
+        link("team-files/carla/").click();
+        upload("notes.txt", "Mine");
+        String rules = "/buckets/team-files/content?key=rules.txt";
+        assertThat(page.request().get(rules).status()).isEqualTo(403);
+        assertThat(page.request().get("/requests").status()).isEqualTo(403);
+
+        context.clearCookies();
+        signIn();
+        page.navigate("/requests?user=carla&status=DENIED");
+        page.locator("tr", new Page.LocatorOptions().setHasText("rules.txt"))
+                .getByText("Why?")
+                .click();
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("carla lacks s3:GetObject");
+        assertAccessible();
+        click("Allow this");
+        assertThat(page.getByText("Allows s3:GetObject on team-files/rules.txt"))
+                .isVisible();
+
+        context.clearCookies();
+        signIn(key.get(0), key.get(1));
+        assertThat(page.request().get(rules).text()).isEqualTo("Be kind");
     }
 
     /** The other store is the same one, with another bucket. */
@@ -1067,8 +1127,7 @@ class ConsoleIT {
     void viewerSeesOnlyPermittedButtons() {
         AppCredentials viewer = createUser("viewer", "default", AppAdminRole.READ_ONLY_VIEWER, "*|*");
         signIn(viewer.clientId(), viewer.clientSecret());
-        for (String path : List.of(
-                "/admin/cluster", "/admin/tenants", "/admin/tenants/default", "/admin/tasks", "/admin/replications")) {
+        for (String path : List.of("/admin/cluster", "/access/tenants", "/admin/tasks", "/admin/replications")) {
             page.navigate(path);
             assertThat(page.locator("h1")).isVisible();
             assertThat(page.locator("main form[method=post]")).hasCount(0);
@@ -1122,6 +1181,7 @@ class ConsoleIT {
         click("Create user");
         Locator dialog = page.getByRole(AriaRole.DIALOG);
         dialog.getByLabel("Name").fill("reader");
+        dialog.getByLabel("Create an access key").uncheck();
         dialog.getByText("Create user").last().click();
         assertThat(heading("reader")).isVisible();
 
@@ -1147,7 +1207,8 @@ class ConsoleIT {
         signIn(key.get(0), key.get(1));
         link("minutes").click();
         assertThat(link("june.txt")).isVisible();
-        link("Access").click();
+        assertThat(link("Access")).hasCount(0);
+        page.navigate("/access/users");
         assertThat(heading("You cannot see users")).isVisible();
         assertThat(page.locator("main button:not([data-copy])")).hasCount(0);
     }

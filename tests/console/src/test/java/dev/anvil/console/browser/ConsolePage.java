@@ -76,22 +76,27 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
             page("settings-tags", BUCKET + "/settings/tags"),
             page("settings-quota", "/admin" + BUCKET + "/quota"),
             page("users", "/access/users"),
+            page("user-create", "/access/users", click("Create user").andThen(grant())),
             page("user", "/access/users/ada"),
+            page("user-grant", "/access/users/ada", click("Give access").andThen(grant())),
             page("groups", "/access/groups"),
             page("group", "/access/groups/finance"),
             page("roles", "/access/roles"),
             page("role", "/access/roles/auditor"),
             page("policies", "/access/policies"),
             page("policy-editor", "/access/users/ada/policy?policy=read-reports"),
+            page("tenants", "/access/tenants"),
+            page(
+                    "requests",
+                    "/requests",
+                    page -> assertThat(page.locator(".request-table")).isVisible()),
+            page("request-denied", "/requests?status=DENIED&user=ada", load("Why?")),
             page("overview", "/admin/overview"),
             page("cluster", "/admin/cluster"),
             page("cluster-drain", "/admin/cluster", click("Drain")),
             page("cluster-add-node", "/admin/cluster", click("Add a node")),
             page("tasks", "/admin/tasks"),
             page("tasks-failed", "/admin/tasks?state=dead-letter"),
-            page("tenants", "/admin/tenants"),
-            page("tenant", "/admin/tenants/default"),
-            page("policy-test", "/admin/policy-test?app=default/ada&action=object:read&resource=reports/README.md"),
             page("audit-log", "/admin/audit"),
             page("not-found", "/buckets/no-such-bucket"));
 
@@ -118,6 +123,14 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
     private static Consumer<Page> load(String button) {
         return click(button)
                 .andThen(page -> assertThat(page.getByRole(AriaRole.DIALOG)).isVisible());
+    }
+
+    private static Consumer<Page> grant() {
+        return page -> {
+            page.getByRole(AriaRole.DIALOG).getByLabel("Folder").fill("2026");
+            page.getByRole(AriaRole.DIALOG).getByLabel("Bucket").fill(SampleData.BUCKET);
+            assertThat(page.getByLabel("The resulting policy")).containsText("2026");
+        };
     }
 
     private static Consumer<Page> select(String entry) {

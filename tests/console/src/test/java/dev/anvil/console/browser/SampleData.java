@@ -1,6 +1,7 @@
 package dev.anvil.console.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.BrowserContext;
@@ -14,13 +15,20 @@ import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.imageio.ImageIO;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /** Fills a store with the requests that the forms of the console send, so that each page has something to show. */
 final class SampleData {
@@ -92,11 +100,30 @@ final class SampleData {
         post("/access/groups/finance", "action", "attach", "value", "arn:aws:iam::aws:policy/AmazonS3ReadOnlyAccess");
         post("/access/users", "name", "ada");
         post("/access/users/ada", "action", "join", "value", "finance");
-        post("/access/users/ada/keys");
+        post("/access/users/ada/grants", "level", "WRITE", "bucket", BUCKET, "folder", "2026");
+        deleteWithoutPermission(post("/access/users/ada/keys"));
         post("/access/users/ada/policy", "policy", "read-reports", "document", READ_REPORTS);
         post("/access/roles", "name", "auditor");
         // The next page would show the notice of the last request.
         page.context().clearCookies(new BrowserContext.ClearCookiesOptions().setName("anvil_notice"));
+    }
+
+    /** @param keyPage the page that shows a new access key */
+    private static void deleteWithoutPermission(String keyPage) {
+        Matcher key = Pattern.compile("KEY_ID=(\\S+)\nAWS_SECRET_ACCESS_KEY=(\\S+)\nAWS_ENDPOINT_URL=(\\S+)")
+                .matcher(keyPage);
+        assertThat(key.find()).isTrue();
+        try (S3Client s3 = S3Client.builder()
+                .endpointOverride(URI.create(key.group(3)))
+                .region(Region.US_EAST_1)
+                .forcePathStyle(true)
+                .credentialsProvider(
+                        StaticCredentialsProvider.create(AwsBasicCredentials.create(key.group(1), key.group(2))))
+                .build()) {
+            assertThatThrownBy(() ->
+                            s3.deleteObject(request -> request.bucket(BUCKET).key("2025/annual-report.pdf")))
+                    .hasMessageContaining("Access Denied");
+        }
     }
 
     /** Snapshots, a branch with a conflict, a restore and a deleted bucket. */
@@ -155,12 +182,12 @@ final class SampleData {
                         .setData(Json.of(body)));
     }
 
-    void post(String path, String... form) {
+    String post(String path, String... form) {
         FormData data = FormData.create();
         for (int i = 0; i < form.length; i += 2) {
             data.append(form[i], form[i + 1]);
         }
-        send("POST", path, RequestOptions.create().setForm(data));
+        return send("POST", path, RequestOptions.create().setForm(data));
     }
 
     void put(String bucket, String key, String type, String content) {
@@ -177,7 +204,7 @@ final class SampleData {
                         .setData(content));
     }
 
-    private void send(String method, String path, RequestOptions request) {
+    private String send(String method, String path, RequestOptions request) {
         APIResponse response = page.request()
                 .fetch(
                         origin + path,
@@ -185,7 +212,9 @@ final class SampleData {
         assertThat(response.status())
                 .as("%s %s: %s", method, path, response.text())
                 .isLessThan(400);
+        String text = response.text();
         response.dispose();
+        return text;
     }
 
     private static byte[] photo() throws IOException {

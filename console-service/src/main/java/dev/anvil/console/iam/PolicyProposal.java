@@ -1,0 +1,74 @@
+package dev.anvil.console.iam;
+
+import dev.anvil.client.RequestInfo.DenialInfo;
+import dev.anvil.model.AppPolicy;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A policy that would allow a denied request.
+ *
+ * @param label what it allows, for people
+ */
+public record PolicyProposal(String label, String document) {
+    private static final Set<String> LISTINGS =
+            Set.of("s3:ListBucket", "s3:ListBucketVersions", "s3:ListBucketMultipartUploads");
+
+    /** Returns the smallest policy, and if there is one, the same for the whole folder. */
+    static List<PolicyProposal> of(DenialInfo denial) {
+        if (!denial.allowable()) {
+            return List.of();
+        }
+        List<String> action = List.of(denial.action());
+        String arn = denial.resource();
+        String path = arn.substring(PolicyDraft.ARN.length());
+        if (path.equals("*")) {
+            return List.of(of("In the whole account", new PolicyDraft().allow(action, arn)));
+        }
+        if (denial.resourceIsPrefix()) {
+            return List.of(forFolder(action, path));
+        }
+        PolicyDraft exact = new PolicyDraft().allow(action, AppPolicy.literal(arn));
+        if (path.contains("/")) {
+            return List.of(of("Only " + path, exact), forFolder(action, folderOf(path)));
+        }
+        if (!LISTINGS.contains(denial.action())) {
+            return List.of(of("Only the bucket " + path, exact));
+        }
+        String prefix = denial.listedPrefix();
+        String folder = folderOf(prefix);
+        // A request without the parameter lists the empty prefix.
+        exact.ifPrefix(prefix.isEmpty() ? "StringEqualsIfExists" : "StringEquals", AppPolicy.literal(prefix));
+        PolicyDraft wider = new PolicyDraft().allow(action, arn);
+        if (!folder.isEmpty()) {
+            wider.ifPrefix("StringLike", PolicyDraft.startingWith(folder));
+        }
+        return List.of(
+                of("Only the listing of " + path + "/" + prefix, exact),
+                of("All listings in " + path + "/" + folder, wider));
+    }
+
+    /** Returns the name for the proposals, of which one is chosen. */
+    static String name(DenialInfo denial) {
+        return PolicyDraft.name("allow " + denial.action().replace("s3:", "") + " "
+                + denial.resource().replace(PolicyDraft.ARN, "") + " " + denial.listedPrefix());
+    }
+
+    private static PolicyProposal forFolder(List<String> action, String path) {
+        return of(
+                "Everything in " + path,
+                new PolicyDraft().allow(action, PolicyDraft.ARN + PolicyDraft.startingWith(path)));
+    }
+
+    private static PolicyProposal of(String label, PolicyDraft policy) {
+        return new PolicyProposal(label, policy.document());
+    }
+
+    private static String folderOf(String path) {
+        return path.substring(0, path.lastIndexOf('/') + 1);
+    }
+
+    public String formatted() {
+        return PolicyFormatter.format(document);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.anvil.console.iam;
+
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * An inline policy in words.
+ *
+ * @param sentences one for each of the first statements; empty if the document is not known
+ */
+public record PolicySummary(String name, List<String> sentences) {
+    private static final int MAX_STATEMENTS = 4;
+    private static final int MAX_ITEMS = 3;
+
+    public PolicySummary {
+        sentences = List.copyOf(sentences);
+    }
+
+    static PolicySummary of(String name, String document) {
+        JsonNode policy = JsonMapper.shared().readTree(document);
+        List<JsonNode> statements = items(policy.path("Statement")).toList();
+        Stream<String> more = Stream.of("And " + (statements.size() - MAX_STATEMENTS) + " more")
+                .filter(_ -> statements.size() > MAX_STATEMENTS);
+        return new PolicySummary(
+                name,
+                Grant.recognise(policy)
+                        .map(grant -> List.of("May " + grant.text()))
+                        .orElseGet(() -> Stream.concat(
+                                        statements.stream()
+                                                .limit(MAX_STATEMENTS)
+                                                .map(PolicySummary::sentence),
+                                        more)
+                                .toList()));
+    }
+
+    private static String sentence(JsonNode statement) {
+        String actions = list(statement, "Action");
+        String resources = list(statement, "Resource");
+        return (statement.path("Effect").asString("").equals("Deny") ? "Denies " : "Allows ")
+                + actions
+                + (resources.equals("everything") ? "" : " on " + resources)
+                + (statement.has("Condition") ? ", with a condition" : "");
+    }
+
+    private static String list(JsonNode statement, String field) {
+        boolean negated = !statement.has(field);
+        List<String> items = items(statement.path(negated ? "Not" + field : field))
+                .map(item -> item.asString(""))
+                .map(item -> switch (item) {
+                    case "*" -> "everything";
+                    case PolicyDraft.ARN + "*" -> "all buckets";
+                    case PolicyDraft.ARN + "${*}" -> "the account";
+                    default -> item.replace(PolicyDraft.ARN, "");
+                })
+                .toList();
+        return (negated ? "everything except " : "")
+                + String.join(", ", items.subList(0, Math.min(items.size(), MAX_ITEMS)))
+                + (items.size() > MAX_ITEMS ? " and " + (items.size() - MAX_ITEMS) + " more" : "");
+    }
+
+    private static Stream<JsonNode> items(JsonNode node) {
+        return node.isArray() ? node.valueStream() : Stream.of(node);
+    }
+}

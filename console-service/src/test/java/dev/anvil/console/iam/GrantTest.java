@@ -1,0 +1,72 @@
+package dev.anvil.console.iam;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.anvil.client.RequestInfo.DenialInfo;
+import dev.anvil.console.page.ProblemException;
+import dev.anvil.model.AppPolicy;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class GrantTest {
+    @ParameterizedTest
+    @EnumSource
+    void storedDocumentIsShownAsTheSameSentence(Grant.Level level) {
+        for (Grant grant : List.of(
+                Grant.of(level, "team-files", "/what?/${x}"),
+                Grant.of(level, "team-files", ""),
+                Grant.of(level, "*", ""))) {
+            assertThat(PolicyLinter.check(grant.document(), false)).isEmpty();
+            assertThat(grant.name()).matches("[A-Za-z0-9-]{1,128}");
+            assertThat(PolicySummary.of("", PolicyFormatter.format(grant.document()))
+                            .sentences())
+                    .containsExactly("May " + grant.text());
+        }
+    }
+
+    @Test
+    void editedDocumentIsNotShownAsAGrant() {
+        String edited = Grant.of(Grant.Level.UPLOAD, "inbox", "").document().replace("s3:PutObject", "s3:*");
+
+        assertThat(PolicySummary.of("", edited).sentences().getFirst())
+                .startsWith("Allows s3:*, ")
+                .endsWith(" on inbox/*");
+        assertThat(PolicySummary.of("", new AppPolicy("*", "*").document()).sentences())
+                .containsExactly("Allows everything");
+    }
+
+    @Test
+    void folderDoesNotIncludeItsNeighbours() {
+        assertThat(Grant.of(Grant.Level.MANAGE, "team-files", "carla").document())
+                .contains("team-files/carla/*", "\"s3:prefix\":\"carla/*\"")
+                .containsOnlyOnce("s3:*");
+        assertThatThrownBy(() -> Grant.of(Grant.Level.READ, "*", "carla")).isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> Grant.of(Grant.Level.READ, "team*", "")).isInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void proposalsTakeTheWildcardsOfAClientLiterally() {
+        DenialInfo read = new DenialInfo("s3:GetObject", "arn:aws:s3:::photos/*/*", false, "", "", "", true);
+        DenialInfo listing = new DenialInfo("s3:ListBucket", "arn:aws:s3:::photos", false, "?/a", "", "", true);
+
+        assertThat(PolicyProposal.of(read).getFirst().document()).contains("photos/${*}/${*}\"");
+        assertThat(PolicyProposal.of(read).getLast().document()).contains("photos/${*}/*\"");
+        assertThat(PolicyProposal.of(listing).getFirst().document())
+                .contains("StringEquals\":{\"s3:prefix\":\"${?}/a\"");
+        assertThat(PolicyProposal.of(listing).getLast().document()).contains("StringLike\":{\"s3:prefix\":\"${?}/*\"");
+    }
+
+    @Test
+    void chosenTenantStaysInTheLinksOfAccess() {
+        assertThat(ChosenTenantFilter.withTenant("/access/users/bob", "a&b"))
+                .isEqualTo("/access/users/bob?tenant=a%26b");
+        assertThat(ChosenTenantFilter.withTenant("/access/policy?arn=x", "acme"))
+                .endsWith("?arn=x&tenant=acme");
+        assertThat(ChosenTenantFilter.withTenant("/access/users?tenant=other", "acme"))
+                .endsWith("=other");
+        assertThat(ChosenTenantFilter.withTenant("/buckets", "acme")).isEqualTo("/buckets");
+    }
+}

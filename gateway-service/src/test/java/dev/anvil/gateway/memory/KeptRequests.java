@@ -1,0 +1,25 @@
+package dev.anvil.gateway.memory;
+
+import dev.anvil.gateway.accesslog.RecentRequest;
+import dev.anvil.gateway.accesslog.RecentRequests;
+import dev.anvil.gateway.auth.Caller;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the last request that was denied. */
+public final class KeptRequests implements RecentRequests {
+    private volatile @Nullable RecentRequest denied;
+
+    @Override
+    public boolean accepts(int status, @Nullable Caller caller) {
+        return status == 403;
+    }
+
+    @Override
+    public void add(RecentRequest request) {
+        denied = request;
+    }
+
+    public @Nullable RecentRequest lastDenied() {
+        return denied;
+    }
+}

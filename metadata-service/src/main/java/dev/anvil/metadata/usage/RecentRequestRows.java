@@ -1,0 +1,118 @@
+package dev.anvil.metadata.usage;
+
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalDatabase;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Stores the newest requests of each tenant for a day. Successful, denied and otherwise failed requests are counted
+ * separately, and so are anonymous ones, so that many requests of one kind do not displace those of another.
+ */
+@Component
+@ConditionalOnRegionalDatabase
+public final class RecentRequestRows {
+    static final int MAX_PER_KIND = 1_000;
+    private static final Duration RETENTION = Duration.ofDays(1);
+    private static final int MAX_EXPIRED_PER_REPORT = 10_000;
+    private static final UUID NO_TENANT = new UUID(0, 0);
+
+    /**
+     * A request with the values by which it is found.
+     *
+     * @param user empty for anonymous requests
+     */
+    @SuppressWarnings("ArrayRecordComponent")
+    public record Row(
+            @Nullable UUID tenant, Instant ended, String id, String user, String bucket, int status, byte[] request) {
+        int kind() {
+            return (status < 400 ? 0 : status == 403 ? 1 : 2) + (user.isEmpty() ? 3 : 0);
+        }
+    }
+
+    /** Null and empty values match all requests. */
+    public record Filter(@Nullable UUID tenant, String id, String user, String bucket, int minStatus, int maxStatus) {}
+
+    private final RegionalDatabase database;
+    private final InstantSource clock;
+
+    public RecentRequestRows(RegionalDatabase database, InstantSource clock) {
+        this.database = database;
+        this.clock = clock;
+    }
+
+    public void store(List<Row> rows) {
+        UUID[] tenants = rows.stream()
+                .map(row -> Objects.requireNonNullElse(row.tenant(), NO_TENANT))
+                .toArray(UUID[]::new);
+        Integer[] kinds = rows.stream().map(Row::kind).toArray(Integer[]::new);
+        int _ = database.transaction(jdbc -> {
+            jdbc.sql("""
+                            insert into recent_request (tenant_id, kind, ended, request_id, user_name, bucket, status, request)
+                            select * from unnest(?::uuid[], ?::smallint[], ?::timestamptz[], ?::text[], ?::text[],
+                                ?::text[], ?::integer[], ?::bytea[])""")
+                    .params(
+                            tenants,
+                            kinds,
+                            rows.stream().map(row -> row.ended().toString()).toArray(String[]::new),
+                            rows.stream().map(Row::id).toArray(String[]::new),
+                            rows.stream().map(row -> lowerCase(row.user())).toArray(String[]::new),
+                            rows.stream().map(Row::bucket).toArray(String[]::new),
+                            rows.stream().map(Row::status).toArray(Integer[]::new),
+                            rows.stream().map(Row::request).toArray(byte[][]::new))
+                    .update();
+            // Rows that are locked are being deleted by the report of another gateway.
+            return jdbc.sql("""
+                            delete from recent_request where ctid = any (array(
+                                select ctid from recent_request where ctid = any (
+                                    array(select surplus.ctid
+                                        from (select distinct * from unnest(?::uuid[], ?::smallint[])) as k (tenant_id, kind),
+                                            lateral (select ctid from recent_request r
+                                                where r.tenant_id = k.tenant_id and r.kind = k.kind
+                                                order by ended desc offset ?) as surplus)
+                                    || array(select ctid from recent_request where ended < ? order by ended limit ?))
+                                for update skip locked))""")
+                    .params(tenants, kinds, MAX_PER_KIND, oldest().atOffset(ZoneOffset.UTC), MAX_EXPIRED_PER_REPORT)
+                    .update();
+        });
+    }
+
+    /** Returns the newest requests that match, the newest first. */
+    public List<byte[]> find(Filter filter, int limit) {
+        // Only the conditions that are given, so that each plan can use its index.
+        String sql = "select request from recent_request where ended >= :since and status between :min and :max"
+                + (filter.tenant() == null ? "" : " and tenant_id = :tenant")
+                + (filter.id().isEmpty() ? "" : " and request_id = :id")
+                + (filter.user().isEmpty() ? "" : " and user_name = :user")
+                + (filter.bucket().isEmpty() ? "" : " and bucket = :bucket")
+                + " order by ended desc limit :limit";
+        return database.statement(jdbc -> jdbc.sql(sql)
+                .param("since", oldest().atOffset(ZoneOffset.UTC))
+                .param("min", filter.minStatus())
+                .param("max", filter.maxStatus())
+                .param("tenant", filter.tenant())
+                .param("id", filter.id())
+                .param("user", lowerCase(filter.user()))
+                .param("bucket", filter.bucket())
+                .param("limit", limit)
+                .query((row, _) -> row.getBytes(1))
+                .list());
+    }
+
+    private Instant oldest() {
+        return clock.instant().minus(RETENTION);
+    }
+
+    /** The names of users are not case-sensitive. */
+    private static String lowerCase(String name) {
+        return name.toLowerCase(Locale.ROOT);
+    }
+}
