@@ -19,6 +19,12 @@ final class Attempt {
     static final String RETENTION = "retention";
     static final String ACL = "acl";
 
+    /** The content of buckets and snapshots that exist. */
+    static final String EXISTS = "exists";
+
+    /** Marks a purge, which deletes all versions of its key. */
+    static final String PURGE = "purge";
+
     /** The id of all versions from a time without versioning. */
     static final String NULL_VERSION = "null";
 
@@ -35,10 +41,22 @@ final class Attempt {
         UNKNOWN
     }
 
-    /** A version of an object or, with an empty key, a bucket. */
+    /** A version of an object or, with an empty key, a bucket or one of its snapshots. */
     record Target(String bucket, String key, String version) {
         static Target bucket(String name) {
             return new Target(name, "", "");
+        }
+
+        static Target snapshot(String bucket, String name) {
+            return new Target(bucket, "", name);
+        }
+
+        boolean isBucket() {
+            return key.isEmpty() && version.isEmpty();
+        }
+
+        boolean isSnapshot() {
+            return key.isEmpty() && !version.isEmpty();
         }
 
         static Target unknownVersion(String bucket, String key) {
@@ -69,6 +87,7 @@ final class Attempt {
     private volatile Outcome outcome = Outcome.UNKNOWN;
     private volatile Target target;
     private volatile boolean bypassesGovernance;
+    private boolean forgotten;
 
     /** @param clock returns nanoseconds */
     Attempt(long number, String site, Target target, LongSupplier clock) {
@@ -89,9 +108,29 @@ final class Attempt {
         return this;
     }
 
-    void end(Outcome how) {
-        ended = how == Outcome.UNKNOWN ? NEVER : clock.getAsLong();
-        outcome = how;
+    synchronized void end(Outcome how) {
+        outcome = forgotten && how == Outcome.DONE ? Outcome.UNKNOWN : how;
+        ended = outcome == Outcome.UNKNOWN ? NEVER : clock.getAsLong();
+    }
+
+    /** The request has ended, and may have had a part of its effect. */
+    synchronized void endPartly() {
+        ended = forgotten ? NEVER : clock.getAsLong();
+        outcome = Outcome.UNKNOWN;
+    }
+
+    /** Returns the deletion of one version by this purge. */
+    Attempt deletionOf(Target version, boolean certain) {
+        Attempt deletion = new Attempt(number, site, version, () -> began);
+        deletion.ended = ended;
+        deletion.outcome = certain ? outcome : Outcome.UNKNOWN;
+        return deletion.with(CONTENT, ABSENT).with(PURGE, ANY);
+    }
+
+    /** Another attempt has the same content, so it is unknown which version belongs to which of them. */
+    void makeAmbiguous() {
+        forget();
+        values.replaceAll((property, value) -> property.equals(CONTENT) ? value : ANY);
     }
 
     void concerns(String version) {
@@ -104,8 +143,9 @@ final class Attempt {
         outcome = Outcome.DONE;
     }
 
-    /** The effect may be lost, because a database was restored. */
-    void forget() {
+    /** The effect may be lost, because a database was restored. This also holds for an answer that arrives later. */
+    synchronized void forget() {
+        forgotten = true;
         if (outcome == Outcome.DONE) {
             end(Outcome.UNKNOWN);
         }
@@ -145,6 +185,14 @@ final class Attempt {
 
     boolean isDeletionOfVersion() {
         return value(CONTENT).equals(ABSENT) && values.containsKey(CONTENT);
+    }
+
+    boolean isCreationOfVersion() {
+        return !target.key().isEmpty() && !value(CONTENT).equals(ABSENT);
+    }
+
+    boolean isPurge() {
+        return values.containsKey(PURGE);
     }
 
     boolean mayBypassGovernance() {

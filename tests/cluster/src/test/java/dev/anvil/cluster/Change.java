@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes that random clients request, each named like its operation of S3. {@link ChangeTest} fails if an
- * operation is missing.
+ * The changes that random clients request, each named like its operation of S3 or of the history. {@link ChangeTest}
+ * fails if an operation of S3 is missing.
  */
 enum Change {
     PUT_OBJECT(12, RandomClient::put),
@@ -30,6 +30,14 @@ enum Change {
     PUT_OBJECT_LEGAL_HOLD(6, RandomClient::hold),
     PUT_OBJECT_RETENTION(5, RandomClient::retain),
     PUT_OBJECT_ACL(1, client -> client.putAcl(client.key())),
+
+    EXTRACT_ARCHIVE(2, client -> client.ofHistory().extractArchive()),
+    CREATE_SNAPSHOT(2, client -> client.ofHistory().createSnapshot()),
+    RESTORE(3, client -> client.ofHistory().restore()),
+    UNDELETE(2, RandomClient::undelete),
+    /** Includes the creation, the changes and the deletion of a branch. */
+    MERGE(2, client -> client.ofHistory().merge()),
+    PURGE_OBJECT(1, client -> client.ofHistory().purge()),
 
     CREATE_BUCKET(1, client -> client.changeAnotherBucket("PUT")),
     DELETE_BUCKET(1, client -> client.changeAnotherBucket("DELETE")),

@@ -21,7 +21,7 @@ class ChangeTest {
             EnumSet.of(S3Operation.POST_OBJECT),
             "adds objects without a recorded change; AccessLogsIT tests it",
             EnumSet.of(S3Operation.PUT_BUCKET_LOGGING),
-            "not operations of S3; HistoryApiIT tests them",
+            "the methods for objects have entries of their own; HistoryApiIT tests the others",
             EnumSet.of(S3Operation.BUCKET_HISTORY, S3Operation.ACCOUNT_HISTORY),
             "changes nothing",
             EnumSet.of(

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * All changes that clients requested, and the states that are possible afterwards.
@@ -30,6 +31,9 @@ import java.util.function.LongSupplier;
  * another successful one began. Sites that replicate to each other share the properties of versions, except access
  * control lists and deletions of single versions. These may only prevent that another site receives the version or its
  * changes.
+ *
+ * <p>Archives, merges, restores and undeletions do not return the ids of their versions, so these are found by their
+ * content. A purge is a deletion of each version of its key.
  */
 final class History {
     private static final String COMPLIANCE = "COMPLIANCE";
@@ -40,7 +44,10 @@ final class History {
     private final List<Attempt> attempts = new ArrayList<>();
     private final Map<Target, List<Attempt>> byTarget = new LinkedHashMap<>();
 
-    /** The properties of the versions and buckets of a site. The versions of a key begin with the latest one. */
+    /**
+     * The properties of the versions, buckets and snapshots of a site. The versions of a key begin with the latest one.
+     * The properties of a snapshot include the content of each key.
+     */
     record State(String site, Map<Target, Map<String, String>> properties) {}
 
     /** @param clock returns nanoseconds */
@@ -60,18 +67,32 @@ final class History {
                 .filter(attempt -> attempt.outcome() == Outcome.DONE)
                 .filter(attempt -> attempt.target().bucket().equals(bucket)
                         && attempt.target().key().equals(key))
-                .filter(attempt -> attempt.values().containsKey(CONTENT) && !attempt.isDeletionOfVersion())
+                .filter(attempt ->
+                        attempt.isCreationOfVersion() && attempt.target().isKnown())
                 .limit(RECENT)
                 .toList();
         return created.isEmpty() ? Optional.empty() : Optional.of(created.get(random.nextInt(created.size())));
     }
 
-    /** Changes of objects in this time may be lost, because an earlier state was restored. */
+    /** Returns the name of one of the latest snapshots of a bucket. */
+    synchronized Optional<String> recentSnapshot(String site, String bucket, Random random) {
+        List<String> names = attempts.reversed().stream()
+                .filter(attempt ->
+                        attempt.outcome() == Outcome.DONE && attempt.site().equals(site))
+                .map(Attempt::target)
+                .filter(target -> target.isSnapshot() && target.bucket().equals(bucket))
+                .map(Target::version)
+                .limit(RECENT)
+                .toList();
+        return names.isEmpty() ? Optional.empty() : Optional.of(names.get(random.nextInt(names.size())));
+    }
+
+    /** Changes of objects and snapshots in this time may be lost, because an earlier state was restored. */
     synchronized void forget(long from, long to) {
         attempts.stream()
                 .filter(attempt -> attempt.ended() > from
                         && attempt.began() < to
-                        && !attempt.target().key().isEmpty())
+                        && !attempt.target().isBucket())
                 .forEach(Attempt::forget);
     }
 
@@ -82,12 +103,20 @@ final class History {
     /** Returns what contradicts the acknowledged changes. */
     synchronized List<String> contradictions(List<State> states) {
         List<String> problems = new ArrayList<>();
+        findAmbiguousCreations();
         states.forEach(this::resolveUnknownVersions);
+        // A version that was created and is not listed must have been replaced as the null version, or purged.
+        withUnknownVersion()
+                .filter(attempt -> attempt.outcome() == Outcome.DONE)
+                .forEach(attempt -> attempt.concerns(NULL_VERSION));
         byTarget.clear();
         attempts.stream()
-                .filter(attempt -> attempt.outcome() != Outcome.REFUSED)
+                .filter(attempt -> attempt.outcome() != Outcome.REFUSED && !attempt.isPurge())
                 .forEach(attempt -> byTarget.computeIfAbsent(attempt.target(), _ -> new ArrayList<>())
                         .add(attempt));
+        attempts.stream()
+                .filter(attempt -> attempt.outcome() != Outcome.REFUSED && attempt.isPurge())
+                .forEach(this::addDeletions);
         Set<Target> targets = new LinkedHashSet<>(byTarget.keySet());
         states.forEach(state -> targets.addAll(state.properties().keySet()));
         for (Target target : targets) {
@@ -100,22 +129,61 @@ final class History {
             }
         }
         states.forEach(state -> checkOrder(state, problems));
+        states.forEach(state -> checkSnapshots(state, problems));
         return problems;
     }
 
-    /** Finds the versions of requests without an answer. */
+    private Stream<Attempt> withUnknownVersion() {
+        return attempts.stream()
+                .filter(attempt -> attempt.outcome() != Outcome.REFUSED
+                        && attempt.isCreationOfVersion()
+                        && !attempt.target().isKnown());
+    }
+
+    private void findAmbiguousCreations() {
+        List<Attempt> creations = withUnknownVersion().toList();
+        for (Attempt one : creations) {
+            if (creations.stream()
+                    .anyMatch(other -> other != one
+                            && other.target().equals(one.target())
+                            && isValue(other, CONTENT, one.value(CONTENT)))) {
+                one.makeAmbiguous();
+            }
+        }
+    }
+
+    /** Finds the versions whose ids are in no answer. The oldest one belongs to the earliest possible request. */
     private void resolveUnknownVersions(State state) {
-        state.properties().forEach((target, properties) -> {
-            String content = properties.getOrDefault(CONTENT, ABSENT);
+        for (Target target : List.copyOf(state.properties().keySet()).reversed()) {
+            String content =
+                    Objects.requireNonNull(state.properties().get(target)).getOrDefault(CONTENT, ABSENT);
             if (attempts.stream()
                     .noneMatch(attempt -> attempt.target().equals(target)
                             && attempt.value(CONTENT).equals(content))) {
-                attempts.stream()
-                        .filter(attempt -> attempt.outcome() == Outcome.UNKNOWN
-                                && attempt.target().equals(Target.unknownVersion(target.bucket(), target.key()))
-                                && attempt.value(CONTENT).equals(content))
-                        .findFirst()
-                        .ifPresent(attempt -> attempt.find(target.version()));
+                withUnknownVersion()
+                        .filter(attempt ->
+                                attempt.target().withVersion(target.version()).equals(target))
+                        .filter(attempt -> isValue(attempt, CONTENT, content))
+                        .min(Comparator.comparing(
+                                attempt -> attempt.value(CONTENT).equals(ANY)))
+                        .ifPresent(attempt -> attempt.with(CONTENT, content).find(target.version()));
+            }
+        }
+    }
+
+    /** A purge certainly deletes what its site had stored before, and possibly what arrived until its end. */
+    private void addDeletions(Attempt purge) {
+        byTarget.forEach((version, changes) -> {
+            if (!version.isKnown()
+                    || !purge.target().withVersion(version.version()).equals(version)) {
+                return;
+            }
+            List<Attempt> creations =
+                    changes.stream().filter(Attempt::isCreationOfVersion).toList();
+            if (creations.stream().anyMatch(creation -> !purge.isBefore(creation))) {
+                boolean stored = creations.stream()
+                        .anyMatch(creation -> creation.site().equals(purge.site()) && creation.isBefore(purge));
+                changes.add(purge.deletionOf(version, stored));
             }
         });
     }
@@ -128,6 +196,10 @@ final class History {
             names.add(CONTENT);
         } else {
             changes.forEach(change -> names.addAll(change.values().keySet()));
+        }
+        names.remove(Attempt.PURGE);
+        if (found.containsKey(CONTENT)) {
+            names.add(CONTENT);
         }
         for (String name : names) {
             String value = found.getOrDefault(name, ABSENT);
@@ -150,10 +222,7 @@ final class History {
             // They may have replaced or deleted this version.
             changes.addAll(byTarget.getOrDefault(Target.unknownVersion(target.bucket(), target.key()), List.of()));
         }
-        if (changes.stream()
-                .anyMatch(change -> change.site().equals(site)
-                        && change.values().containsKey(CONTENT)
-                        && !change.isDeletionOfVersion())) {
+        if (changes.stream().anyMatch(change -> change.site().equals(site) && change.isCreationOfVersion())) {
             changes.removeIf(change -> !change.site().equals(site) && change.isDeletionOfVersion());
         }
         return changes;
@@ -202,10 +271,10 @@ final class History {
                 || written.equals(ANY)
                 || value.equals(ANY)
                 // Without versioning, a deletion leaves no delete marker.
-                || name.equals(CONTENT)
+                || (name.equals(CONTENT)
                         && value.equals(ABSENT)
                         && written.equals(DELETE_MARKER)
-                        && !write.target().isKnown();
+                        && !write.target().isKnown());
     }
 
     private void checkAgreement(Target target, List<State> states, List<String> problems) {
@@ -275,23 +344,74 @@ final class History {
     }
 
     private void checkOrder(State state, List<String> problems) {
-        Map<Target, List<Attempt>> created = new LinkedHashMap<>();
-        state.properties()
-                .forEach((target, properties) -> byTarget.getOrDefault(target, List.of()).stream()
-                        .filter(attempt -> attempt.value(CONTENT).equals(properties.get(CONTENT)))
-                        .max(Comparator.comparing(Attempt::began))
-                        .ifPresent(attempt -> created.computeIfAbsent(
-                                        Target.unknownVersion(target.bucket(), target.key()), _ -> new ArrayList<>())
-                                .add(attempt)));
-        for (List<Attempt> versions : created.values()) {
+        // For each version of a key, the requests that may have created it.
+        Map<Target, List<List<Attempt>>> created = new LinkedHashMap<>();
+        state.properties().forEach((target, properties) -> {
+            List<Attempt> creations = changesOf(target, state.site()).stream()
+                    .filter(attempt -> attempt.isCreationOfVersion()
+                            && isValue(attempt, CONTENT, properties.getOrDefault(CONTENT, ABSENT)))
+                    .toList();
+            if (!creations.isEmpty()) {
+                created.computeIfAbsent(Target.unknownVersion(target.bucket(), target.key()), _ -> new ArrayList<>())
+                        .add(creations);
+            }
+        });
+        for (List<List<Attempt>> versions : created.values()) {
             for (int newer = 0; newer < versions.size(); newer++) {
                 for (int older = newer + 1; older < versions.size(); older++) {
-                    if (versions.get(newer).isBefore(versions.get(older))) {
+                    List<Attempt> ofOlder = versions.get(older);
+                    if (versions.get(newer).stream()
+                            .allMatch(attempt -> ofOlder.stream().allMatch(attempt::isBefore))) {
                         problems.add(state.site() + ": " + versions.get(newer) + " is listed as newer than "
                                 + versions.get(older));
                     }
                 }
             }
         }
+    }
+
+    private void checkSnapshots(State state, List<String> problems) {
+        state.properties().forEach((target, properties) -> {
+            if (!target.isSnapshot()) {
+                return;
+            }
+            for (Attempt snapshot : changesOf(target, state.site())) {
+                properties.forEach((key, content) -> {
+                    if (!key.equals(CONTENT) && !isPossibleIn(snapshot, key, content)) {
+                        problems.add("%s shows '%s' for the key %.20s after %s"
+                                .formatted(snapshot, content, key, changesOfContent(target.bucket(), key)));
+                    }
+                });
+            }
+        });
+    }
+
+    private List<Attempt> changesOfContent(String bucket, String key) {
+        return byTarget.values().stream()
+                .flatMap(List::stream)
+                .filter(change -> change.target().bucket().equals(bucket)
+                        && change.target().key().equals(key))
+                .filter(change -> change.values().containsKey(CONTENT))
+                .toList();
+    }
+
+    /** A snapshot shows nothing from a later time, and nothing older than a version that certainly existed then. */
+    private boolean isPossibleIn(Attempt snapshot, String key, String content) {
+        List<Attempt> changes = changesOfContent(snapshot.target().bucket(), key).stream()
+                .filter(change -> change.isPurge() || !snapshot.isBefore(change))
+                .toList();
+        List<Attempt> existing = changes.stream()
+                .filter(write -> write.isCreationOfVersion() && write.site().equals(snapshot.site()))
+                .filter(write -> write.outcome() == Outcome.DONE && write.isBefore(snapshot))
+                .filter(write -> changes.stream()
+                        .noneMatch(deletion -> deletion.isDeletionOfVersion()
+                                && deletion.target().equals(write.target())
+                                && !deletion.isBefore(write)))
+                .toList();
+        String written = content.equals(ABSENT) ? DELETE_MARKER : content;
+        return (content.equals(ABSENT) && existing.isEmpty())
+                || changes.stream()
+                        .filter(write -> isValue(write, CONTENT, written))
+                        .anyMatch(write -> existing.stream().noneMatch(write::isBefore));
     }
 }

@@ -145,6 +145,56 @@ class HistoryTest {
         assertThat(contradictions(state("a", found(LATER, CONTENT, "1")))).hasSize(1);
     }
 
+    @Test
+    void lostFileOfAnArchiveIsFound() {
+        change("a", VERSION, CONTENT, "0");
+        change("a", Target.unknownVersion("bucket", "key"), CONTENT, "1");
+
+        assertThat(contradictions(state("a", found(VERSION, CONTENT, "0")))).hasSize(1);
+    }
+
+    @Test
+    void restoredVersionIsFoundByItsContent() {
+        change("a", VERSION, CONTENT, "0");
+        State restored = state("a", found(LATER, CONTENT, "0"), found(VERSION, CONTENT, "0"));
+        assertThat(contradictions(restored)).hasSize(1);
+
+        change("a", Target.unknownVersion("bucket", "key"), CONTENT, "0");
+        assertThat(contradictions(restored)).isEmpty();
+        assertThat(contradictions(state("a", found(VERSION, CONTENT, "0"), found(LATER, CONTENT, "0"))))
+                .as("the order")
+                .hasSize(1);
+    }
+
+    @Test
+    void purgeDeletesEarlierVersionsAndNoLaterOnes() {
+        change("a", VERSION, CONTENT, "0");
+        change("a", Target.unknownVersion("bucket", "key"), Attempt.PURGE, Attempt.ANY);
+        change("a", LATER, CONTENT, "1");
+
+        assertThat(contradictions(state("a", found(LATER, CONTENT, "1")))).isEmpty();
+        assertThat(contradictions(state("a"))).hasSize(1);
+        assertThat(contradictions(state("a", found(LATER, CONTENT, "1"), found(VERSION, CONTENT, "0"))))
+                .hasSize(1);
+    }
+
+    @Test
+    void snapshotShowsTheContentOfItsTime() {
+        Target stored = VERSION.withVersion(Attempt.NULL_VERSION);
+        Target snapshot = Target.snapshot("bucket", "first");
+        change("a", stored, CONTENT, "0");
+        change("a", stored, CONTENT, "1");
+        change("a", snapshot, CONTENT, Attempt.EXISTS);
+        change("a", stored, CONTENT, "2");
+        Found present = found(stored, CONTENT, "2");
+
+        assertThat(contradictions(state("a", present))).as("a lost snapshot").hasSize(1);
+        for (String content : List.of(ABSENT, "0", "1", "2")) {
+            assertThat(contradictions(state("a", present, found(snapshot, CONTENT, Attempt.EXISTS, "key", content))))
+                    .hasSize(content.equals("1") ? 0 : 1);
+        }
+    }
+
     private Attempt change(String site, Target target, String property, String value) {
         Attempt attempt = history.begin(site, target).with(property, value);
         attempt.end(Outcome.DONE);

@@ -18,7 +18,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,20 +29,28 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /**
  * Clients request random changes of every kind on a few keys, while processes, connections and databases fail and a
- * disk is full. Then the state of each site must be possible after the acknowledged changes. A round takes about a
- * minute; {@code -Danvil.campaign.seconds} sets the time for all rounds.
+ * disk is full. Then the state of each site must be possible after the acknowledged changes. Each test has one
+ * round with all its faults; with {@code -Danvil.campaign.seconds} it begins further ones for this time.
  */
 @EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
 class RandomChangesIT {
-    private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("anvil.campaign.seconds", 60));
+    private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("anvil.campaign.seconds", 0));
     private static final Duration PATIENCE = Duration.ofSeconds(100);
     private static final int CLIENTS_PER_SITE = 3;
+
+    /** On average before each fault, and at most during it. So a slow start does not add to the work of a round. */
+    private static final int CHANGES_PER_STEP = 100;
+
+    private static final Duration IDLE_PAUSE = Duration.ofMillis(50);
 
     /** Random clients do not use it. */
     private static final String OTHER_BUCKET = "other";
 
     @TempDir
     static Path folder;
+
+    /** Both tests use it, with buckets of their own. */
+    private static Site first;
 
     private Random random = new Random();
 
@@ -114,10 +125,19 @@ class RandomChangesIT {
         void happen(ClientLoad load) throws IOException;
     }
 
+    @BeforeAll
+    static void start() {
+        first = new Site("first");
+    }
+
+    @AfterAll
+    static void stop() {
+        first.close();
+    }
+
     @Test
     void sitesThatReplicateToEachOtherAgree() throws IOException {
-        try (Site first = new Site("first");
-                Site second = new Site("second");
+        try (Site second = new Site("second");
                 StallingRelay toFirst =
                         new StallingRelay(URI.create("http://" + first.address).getPort());
                 StallingRelay toSecond =
@@ -138,14 +158,16 @@ class RandomChangesIT {
                         load -> {
                             StallingRelay stalled = oneOf(List.of(toFirst, toSecond));
                             stalled.stallAfter(random.nextInt(100_000));
-                            load.awaitRounds(200);
+                            load.awaitRounds(CHANGES_PER_STEP);
                             stalled.cut();
                             stalled.stallAfter(Long.MAX_VALUE);
                         },
                         // An operator starts it again, which copies all versions.
                         _ -> replicate(oneOf(buckets), first, second, toSecond));
                 change(sites, buckets, history, faults);
-                sites.forEach(site -> awaitCopies(site, buckets));
+                // The leases of a killed process would last for a minute.
+                sites.forEach(site -> new RegionalDatabase(site.suite).skipWaitsOfReplication());
+                sites.forEach(RandomChangesIT::awaitCopies);
                 return read(sites, buckets);
             });
         }
@@ -153,43 +175,42 @@ class RandomChangesIT {
 
     @Test
     void siteKeepsWhatItAcknowledges() throws IOException {
-        try (Site site = new Site("single")) {
-            List<Site> sites = List.of(site);
-            create(site, OTHER_BUCKET);
-            requireNotImplemented(site);
-            repeat((round, history) -> {
-                List<String> buckets = List.of(
-                        RandomClient.UNVERSIONED + "-" + round,
-                        RandomClient.SUSPENDABLE + "-" + round,
-                        RandomClient.LOCKED + "-" + round);
-                buckets.forEach(bucket -> create(site, bucket));
-                recordSettings(sites, buckets, history);
-                List<Fault> faults = List.of(
-                        _ -> site.killAndRestart(),
-                        _ -> site.suspend(Duration.ofSeconds(1 + random.nextInt(8))),
-                        load -> {
-                            RegionalDatabase database = new RegionalDatabase(site.suite);
-                            database.setClockAhead("2 hours");
-                            load.awaitRounds(100);
-                            database.setClockAhead("0");
-                        },
-                        load -> {
-                            site.setDiskFull(true);
-                            load.awaitRounds(200);
-                            site.setDiskFull(false);
-                        },
-                        load -> {
-                            RegionalDatabase database = new RegionalDatabase(site.suite);
-                            long began = System.nanoTime();
-                            database.backUp();
-                            load.awaitRounds(200);
-                            database.restore();
-                            history.forget(began, System.nanoTime());
-                        });
-                change(sites, buckets, history, faults);
-                return read(sites, buckets);
-            });
-        }
+        Site site = first;
+        List<Site> sites = List.of(site);
+        create(site, OTHER_BUCKET);
+        requireNotImplemented(site);
+        repeat((round, history) -> {
+            List<String> buckets = List.of(
+                    RandomClient.UNVERSIONED + "-" + round,
+                    RandomClient.SUSPENDABLE + "-" + round,
+                    RandomClient.LOCKED + "-alone-" + round);
+            buckets.forEach(bucket -> create(site, bucket));
+            recordSettings(sites, buckets, history);
+            List<Fault> faults = List.of(
+                    _ -> site.killAndRestart(),
+                    _ -> site.suspend(Duration.ofSeconds(1 + random.nextInt(8))),
+                    load -> {
+                        RegionalDatabase database = new RegionalDatabase(site.suite);
+                        database.setClockAhead("2 hours");
+                        load.awaitRounds(CHANGES_PER_STEP);
+                        database.setClockAhead("0");
+                    },
+                    load -> {
+                        site.setDiskFull(true);
+                        load.awaitRounds(CHANGES_PER_STEP);
+                        site.setDiskFull(false);
+                    },
+                    load -> {
+                        RegionalDatabase database = new RegionalDatabase(site.suite);
+                        long began = System.nanoTime();
+                        database.backUp();
+                        load.awaitRounds(CHANGES_PER_STEP);
+                        database.restore();
+                        history.forget(began, System.nanoTime());
+                    });
+            change(sites, buckets, history, faults);
+            return read(sites, buckets);
+        });
     }
 
     private static void requireNotImplemented(Site site) throws IOException {
@@ -234,17 +255,29 @@ class RandomChangesIT {
         }
         List<Fault> shuffled = new ArrayList<>(faults);
         Collections.shuffle(shuffled, random);
-        try (ClientLoad load = ClientLoad.start(
-                clients.size(), (client, _) -> clients.get(client).changeSomething())) {
-            for (Fault fault : shuffled) {
-                load.awaitRounds(100 + random.nextInt(200));
-                fault.happen(load);
+        AtomicInteger allowed = new AtomicInteger(Integer.MAX_VALUE);
+        try (ClientLoad load = ClientLoad.start(clients.size(), (client, _) -> {
+            if (allowed.getAndDecrement() > 0) {
+                clients.get(client).changeSomething();
+            } else {
+                LockSupport.parkNanos(IDLE_PAUSE.toNanos());
             }
-            load.awaitRounds(100);
+        })) {
+            for (Fault fault : shuffled) {
+                load.awaitRounds(CHANGES_PER_STEP / 2 + random.nextInt(CHANGES_PER_STEP));
+                allowed.set(CHANGES_PER_STEP);
+                fault.happen(load);
+                allowed.set(Integer.MAX_VALUE);
+            }
+            load.awaitRounds(CHANGES_PER_STEP);
             assertThat(load.failures()).isEmpty();
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
+        Waiting.until(
+                "restores and merges have ended",
+                PATIENCE,
+                () -> sites.stream().noneMatch(site -> buckets.stream().anyMatch(site.reader()::hasRunningChange)));
     }
 
     private <T> T oneOf(List<T> values) {
@@ -291,16 +324,11 @@ class RandomChangesIT {
                 .succeeded();
     }
 
-    private static void awaitCopies(Site site, List<String> buckets) {
+    private static void awaitCopies(Site site) {
+        RegionalDatabase database = new RegionalDatabase(site.suite);
         Waiting.until(
                 "everything is copied from the " + site.name + " site",
                 PATIENCE,
-                () -> site.suite
-                        .anvil("admin", "replications", "list")
-                        .succeeded()
-                        .output()
-                        .lines()
-                        .filter(line -> buckets.stream().anyMatch(bucket -> line.startsWith(bucket + " ")))
-                        .allMatch(line -> line.contains("up to date")));
+                () -> !database.hasVersionsToReplicate());
     }
 }

@@ -90,6 +90,11 @@ final class RandomClient {
         return oneOf(KEYS);
     }
 
+    /** Returns the client for the history of the present bucket. */
+    RandomHistoryClient ofHistory() {
+        return new RandomHistoryClient(site, requests, history, bucket, random);
+    }
+
     private Attempt begin(Target target) {
         return history.begin(site, target);
     }
@@ -99,10 +104,14 @@ final class RandomClient {
         attempt.end(Outcome.UNKNOWN);
         Response response = requests.send(
                 method, attempt.target().bucket(), attempt.target().key(), query, body, headers);
+        attempt.end(outcomeOf(response));
+        return response;
+    }
+
+    static Outcome outcomeOf(Response response) {
         boolean failed = (response.status() >= 500 && response.status() != FULL)
                 || (response.text().contains("<Error>") && response.status() < 300);
-        attempt.end(failed ? Outcome.UNKNOWN : response.status() < 300 ? Outcome.DONE : Outcome.REFUSED);
-        return response;
+        return failed ? Outcome.UNKNOWN : response.status() < 300 ? Outcome.DONE : Outcome.REFUSED;
     }
 
     /** The body tells which attempt has sent it, and how long it is. */
@@ -265,14 +274,25 @@ final class RandomClient {
                 send(attempt, "DELETE", query, NOTHING);
             }
         } else {
-            Attempt attempt = begin(Target.unknownVersion(bucket, key)).with(Attempt.CONTENT, Attempt.DELETE_MARKER);
-            Response deleted = send(attempt, "DELETE", "", NOTHING);
-            if (attempt.outcome() == Outcome.DONE
-                    && deleted.header("x-amz-delete-marker", "").isEmpty()) {
-                attempt.with(Attempt.CONTENT, ABSENT);
-            }
-            created(attempt, deleted);
+            delete(key);
         }
+    }
+
+    private void delete(String key) throws IOException {
+        Attempt attempt = begin(Target.unknownVersion(bucket, key)).with(Attempt.CONTENT, Attempt.DELETE_MARKER);
+        Response deleted = send(attempt, "DELETE", "", NOTHING);
+        if (attempt.outcome() == Outcome.DONE
+                && deleted.header("x-amz-delete-marker", "").isEmpty()) {
+            attempt.with(Attempt.CONTENT, ABSENT);
+        }
+        created(attempt, deleted);
+    }
+
+    /** Deletes a key first, so that there is something to bring back. */
+    void undelete() throws IOException {
+        String key = key();
+        delete(key);
+        ofHistory().undelete(key);
     }
 
     void deleteSeveral() throws IOException {
@@ -397,7 +417,7 @@ final class RandomClient {
     /** Creates or deletes a bucket without objects. */
     void changeAnotherBucket(String method) throws IOException {
         Target another = Target.bucket(anotherOf(bucket));
-        Attempt attempt = begin(another).with(Attempt.CONTENT, method.equals("PUT") ? "exists" : ABSENT);
+        Attempt attempt = begin(another).with(Attempt.CONTENT, method.equals("PUT") ? Attempt.EXISTS : ABSENT);
         send(attempt, method, "", NOTHING);
     }
 

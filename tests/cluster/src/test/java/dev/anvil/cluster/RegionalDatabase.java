@@ -2,6 +2,7 @@ package dev.anvil.cluster;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
@@ -61,6 +62,26 @@ final class RegionalDatabase {
                 name,
                 full ? "alter system set anvil.disk_full = 'on'" : "alter system reset anvil.disk_full",
                 "select pg_reload_conf()");
+    }
+
+    /** Ends the leases and the pauses of the replication, as if a minute had passed. */
+    void skipWaitsOfReplication() {
+        execute(
+                name,
+                "update unreplicated_version set due = now() where ctid = any (array(select ctid"
+                        + " from unreplicated_version where due > now() and due < 'infinity' for update skip locked))",
+                "update replicated_bucket set retry_at = null where retry_at is not null");
+    }
+
+    boolean hasVersionsToReplicate() {
+        try (Connection connection = DriverManager.getConnection(server + name, user, password);
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("select from unreplicated_version"
+                        + " union all select from replicated_bucket where scanned_key is not null limit 1")) {
+            return rows.next();
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private String endConnections() {

@@ -7,12 +7,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Sends signed requests of S3 exactly as they are written, and never repeats them. */
 final class SignedRequests implements AutoCloseable {
@@ -35,9 +38,23 @@ final class SignedRequests implements AutoCloseable {
             return new String(http.body(), StandardCharsets.UTF_8);
         }
 
+        JsonNode json() {
+            return JsonMapper.shared().readTree(http.body());
+        }
+
         String header(String name, String absent) {
             return http.headers().firstValue(name).orElse(absent);
         }
+    }
+
+    /** Calls a method of the HTTP API for the history. */
+    Response call(String bucket, String method, Map<String, ?> fields) throws IOException {
+        return send(
+                "POST",
+                bucket,
+                "",
+                "anvil-history=" + method,
+                JsonMapper.shared().writeValueAsBytes(fields));
     }
 
     /**

@@ -15,9 +15,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** Reads every property of the versions and buckets of a site that {@link Change} can change. */
 final class StateReader {
@@ -40,14 +42,57 @@ final class StateReader {
         for (String bucket : buckets) {
             found.put(Target.bucket(bucket), settings(bucket));
             Target another = Target.bucket(RandomClient.anotherOf(bucket));
-            found.put(another, get(another, "location").status() == 200 ? Map.of(Attempt.CONTENT, "exists") : Map.of());
+            found.put(
+                    another,
+                    get(another, "location").status() == 200 ? Map.of(Attempt.CONTENT, Attempt.EXISTS) : Map.of());
+            call(bucket, "ListSnapshots")
+                    .path("snapshots")
+                    .forEach(snapshot -> found.put(
+                            Target.snapshot(bucket, snapshot.path("name").asString()), new HashMap<>()));
             versions(bucket)
                     .forEach((version, modified) -> found.put(version, new HashMap<>(Map.of("modified", modified))));
         }
         found.entrySet().parallelStream()
-                .filter(entry -> !entry.getKey().key().isEmpty())
-                .forEach(entry -> entry.getValue().putAll(version(entry.getKey())));
+                .filter(entry -> !entry.getKey().isBucket())
+                .forEach(entry -> entry.getValue()
+                        .putAll(entry.getKey().isSnapshot() ? snapshot(entry.getKey()) : version(entry.getKey())));
         return new State(site, found);
+    }
+
+    /** Returns whether a restore, a merge or the like is still running, for example after its request has failed. */
+    boolean hasRunningChange(String bucket) {
+        return call(bucket, "GetHistory").path("changes").findValuesAsString("state").stream()
+                .anyMatch(Set.of("PREPARING", "APPLYING")::contains);
+    }
+
+    private Map<String, String> snapshot(Target snapshot) {
+        Map<String, String> contents = new HashMap<>(Map.of(Attempt.CONTENT, Attempt.EXISTS));
+        for (String key : RandomClient.KEYS) {
+            Response object = get(Target.unknownVersion(snapshot.bucket() + "--at-" + snapshot.version(), key), "");
+            contents.put(
+                    key,
+                    switch (object.status()) {
+                        case 200 ->
+                            senderOf(object.http().body()).startsWith("damaged")
+                                    ? "damaged"
+                                    : object.header(RandomClient.NUMBER, "");
+                        case 404 -> ABSENT;
+                        default -> "unreadable: " + object.status() + " " + object.text();
+                    });
+        }
+        return contents;
+    }
+
+    private JsonNode call(String bucket, String method) {
+        try {
+            Response response = requests.call(bucket, method, Map.of());
+            if (response.status() != 200) {
+                throw new IllegalStateException(method + " failed: " + response.text());
+            }
+            return response.json();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the versions and delete markers in the order of the listing, with their times. */
@@ -118,7 +163,7 @@ final class StateReader {
     }
 
     /** Returns the number of the attempt that has sent the body, if each byte is right. */
-    private static String senderOf(byte[] body) {
+    static String senderOf(byte[] body) {
         String start = new String(body, 0, Math.min(body.length, LONGEST_BODY_START), StandardCharsets.US_ASCII);
         Matcher sender = BODY.matcher(start);
         if (!sender.lookingAt()) {
