@@ -1,5 +1,7 @@
 // What every page needs: the theme, dialogs, menus, notices, local times, and loading the modules of custom elements.
 
+import {openPalette, showKeys} from './palette.js';
+
 const assets = new URL('.', import.meta.url).pathname;
 
 /** The module of each custom element. A module is loaded when its element appears on a page. */
@@ -37,6 +39,19 @@ export function element(name, attributes = {}, ...children) {
   return created;
 }
 
+/** Formats a size as the server does. */
+export function bytes(size) {
+  let [value, unit] = [size, 0];
+  for (; value >= 1000; unit++) {
+    value /= 1024;
+  }
+  return `${value.toFixed(unit === 0 || value >= 100 ? 0 : value < 10 ? 2 : 1)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'][unit]}`;
+}
+
+export function files(count) {
+  return count === 1 ? '1 file' : `${count.toLocaleString('en')} files`;
+}
+
 /** Shows a message. `action` is optional: {label, run}. */
 export function notify(kind, text, action) {
   const close = () => notice.remove();
@@ -48,22 +63,42 @@ export function notify(kind, text, action) {
   }
   notice.append(element('button', {class: 'button button-quiet button-icon', type: 'button', 'aria-label': 'Close',
     click: close}, icon('x')));
-  document.getElementById('notices').append(notice);
+  // Nothing outside of an open dialog can be clicked.
+  const dialog = kind === 'problem' && document.querySelector('dialog:modal:has(> .dialog-head)');
+  if (dialog) {
+    dialog.querySelector(':scope > .notice')?.remove();
+    dialog.querySelector('.dialog-head').after(notice);
+    dialog.addEventListener('close', close, {once: true});
+    notice.scrollIntoView({block: 'nearest'});
+    return;
+  }
+  // A popover that is shown again is above all dialogs.
+  const notices = document.getElementById('notices');
+  notices.append(notice);
+  notices.popover = 'manual';
+  notices.togglePopover(false);
+  notices.togglePopover(true);
   setTimeout(close, kind === 'problem' ? 15000 : action ? 10000 : 5000);
 }
 
 /** Asks for a confirmation in a dialog and returns whether the person agrees. `label` is that of the button. */
-export function ask(question, label, style = 'danger') {
+export async function ask(question, label, style = 'danger') {
+  return await choose(question, label, style) === label;
+}
+
+/** Returns the label of the chosen button, or an empty text if the person cancels. `other` is an optional button. */
+export function choose(question, label, style, other) {
   const dialog = element('dialog', {'aria-label': label},
       element('form', {method: 'dialog'},
           element('div', {class: 'dialog-body dialog-question'}, element('p', {}, question)),
           element('div', {class: 'dialog-end'}, element('button', {class: 'button'}, 'Cancel'),
-              element('button', {class: `button button-${style}`, value: 'yes'}, label))));
+              other ? element('button', {class: 'button', value: other}, other) : '',
+              element('button', {class: `button button-${style}`, value: label}, label))));
   document.body.append(dialog);
   dialog.showModal();
   return new Promise(resolve => dialog.addEventListener('close', () => {
     dialog.remove();
-    resolve(dialog.returnValue === 'yes');
+    resolve(dialog.returnValue);
   }));
 }
 
@@ -82,7 +117,7 @@ export async function call(method, path, body) {
   }
   const text = await response.text();
   if (!response.ok) {
-    throw new Error(text || `The console answered with status ${response.status}.`);
+    throw Object.assign(new Error(text || `The console answered with status ${response.status}.`), {status: response.status});
   }
   return text ? JSON.parse(text) : null;
 }
@@ -97,6 +132,38 @@ export function visit(path) {
   document.getElementById('page').append(link);
   htmx.process(link);
   link.click();
+}
+
+/** Copies a text. Without https, browsers only have the old command, which copies the selection. */
+export async function copy(text, message = 'Copied') {
+  try {
+    if (navigator.clipboard) {
+      await navigator.clipboard.writeText(text);
+    } else {
+      const field = element('textarea', {class: 'visually-hidden'}, text);
+      (document.querySelector('dialog:modal') ?? document.getElementById('notices')).append(field);
+      field.select();
+      const copied = document.execCommand('copy');
+      field.remove();
+      if (!copied) {
+        throw new Error('refused');
+      }
+    }
+    notify('success', message);
+  } catch {
+    // Some browsers copy only at the moment of a click.
+    notify('problem', `The browser did not allow copying: ${text}`, {label: 'Copy', run: () => copy(text, message)});
+  }
+}
+
+/** Creates a link to a file and copies it. */
+export async function copyLink(address) {
+  try {
+    const link = await call('GET', address);
+    await copy(link.url, `Copied a link that works without an account until ${localTime.format(new Date(link.expires))}`);
+  } catch (failure) {
+    notify('problem', failure.message);
+  }
 }
 
 /** The server passes notices in a cookie, so that they survive a redirect. */
@@ -124,7 +191,7 @@ function prepare(root) {
     time.textContent = (today && time.matches('[data-clock]') ? localClock : format).format(date);
   }
   for (const option of root.querySelectorAll('option[data-time]')) {
-    option.textContent = `${localTime.format(new Date(option.dataset.time))}, ${option.dataset.more}`;
+    option.textContent = `${localSecond.format(new Date(option.dataset.time))}, ${option.dataset.more}`;
   }
   if (matchMedia('(max-width: 860px)').matches) {
     root.querySelectorAll('iframe[data-phone-height]').forEach(frame => { frame.height = frame.dataset.phoneHeight; });
@@ -135,6 +202,7 @@ function prepare(root) {
     }
   }
   root.querySelector('.tabs [aria-current]')?.scrollIntoView({block: 'nearest', inline: 'center'});
+  root.querySelector('.settings .open')?.scrollIntoView({block: 'nearest'});
   for (const field of root.querySelectorAll('[data-zone]')) {
     field.value = Intl.DateTimeFormat().resolvedOptions().timeZone;
   }
@@ -149,9 +217,11 @@ const actions = {
   // <button data-close> closes the dialog that contains it.
   close: button => button.closest('dialog').close(),
   // <button data-copy="text"> copies the text.
-  copy: (button, text) => navigator.clipboard.writeText(text).then(
-      () => notify('success', 'Copied'),
-      () => notify('problem', 'The browser does not allow copying here. Select the text instead.')),
+  copy: (button, text) => copy(text),
+  // <button data-link="address"> creates a link to a file and copies it.
+  link: (button, address) => copyLink(address),
+  // <button data-palette> opens the command palette.
+  palette: () => openPalette(),
   // <button data-theme> changes between the themes.
   theme: () => {
     const dark = getComputedStyle(document.documentElement).colorScheme === 'dark'
@@ -199,6 +269,16 @@ document.addEventListener('keydown', event => {
       event.preventDefault();
       search.focus();
     }
+  } else if (event.key === 'k' && (event.ctrlKey || event.metaKey) && document.getElementById('page')) {
+    event.preventDefault();
+    actions.palette();
+  } else if (!typing && !event.ctrlKey && !event.metaKey && !event.altKey && document.getElementById('page')) {
+    if (event.key === '?') {
+      showKeys();
+    } else if (event.key && !event.target.closest('video, audio, code')) {
+      // Links and buttons name their own keys.
+      document.querySelector(`main :is(a, button)[aria-keyshortcuts="${CSS.escape(event.key)}"]`)?.click();
+    }
   }
 });
 
@@ -206,7 +286,7 @@ document.addEventListener('keydown', event => {
 document.addEventListener('htmx:confirm', async event => {
   if (event.detail.question) {
     event.preventDefault();
-    if (await ask(event.detail.question, 'Delete')) {
+    if (await ask(event.detail.question, event.detail.elt.dataset.confirmLabel ?? 'Delete')) {
       event.detail.issueRequest(true);
     }
   } else if (!event.detail.triggeringEvent && document.querySelector('dialog[open]')) {
@@ -237,7 +317,7 @@ document.addEventListener('htmx:afterSettle', event => {
 
 prepare(document);
 showNotice();
-if (localStorage.getItem('anvil.uploads') && document.getElementById('transfers')) {
+if ((localStorage.getItem('anvil.uploads') || localStorage.getItem('anvil.batches')) && document.getElementById('transfers')) {
   import('./upload.js').then(module => module.showInterrupted());
 }
 document.querySelector('form[data-submit]')?.requestSubmit();

@@ -1,10 +1,6 @@
 // Restores, undeletions and merges, each with a notice that can undo it.
 
-import {ask, call, notify, url, visit} from './app.js';
-
-function files(count) {
-  return count === 1 ? '1 file' : `${count.toLocaleString('en')} files`;
-}
+import {ask, call, files, notify, url, visit} from './app.js';
 
 /** Returns the time of the catalogue. Files that are deleted afterwards can be brought back with it. */
 export async function catalogueTime(bucket) {
@@ -59,11 +55,11 @@ class ChangeForm extends HTMLElement {
       event.submitter.disabled = true;
       try {
         await this.run(event.target, this.dataset.undoable === 'true');
+        this.closest('dialog')?.close();
       } catch (failure) {
         notify('problem', failure.message);
       }
       event.submitter.disabled = false;
-      this.closest('dialog')?.close();
     });
   }
 }

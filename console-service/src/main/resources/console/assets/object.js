@@ -38,9 +38,10 @@ class StoredObject extends HTMLElement {
 
   async #transfer(toBucket, toKey, move) {
     const {bucket, key} = this.dataset;
-    await transfer(bucket, {keys: [key], prefix: key, toBucket, toPrefix: toKey, after: '', move});
-    visit(url(`/buckets/${toBucket}/object`, {key: toKey}));
-    notify('success', move ? 'Moved' : 'Copied');
+    if (await transfer(bucket, {keys: [key], prefix: key, toBucket, toPrefix: toKey, move})) {
+      visit(url(`/buckets/${toBucket}/object`, {key: toKey}));
+      notify('success', move ? 'Moved' : 'Copied');
+    }
   }
 }
 

@@ -1,7 +1,8 @@
 // Uploads files in parallel. Large files are sent in parts, so that they can pause, and continue after a reload: the
-// browser's storage keeps which file belongs to which upload, and the store knows the parts that it has.
+// browser's storage keeps which file belongs to which upload, and the store knows the parts that it has. It also
+// keeps how far each batch of chosen files has come, so that a reload cannot lose files unnoticed.
 
-import {ask, call, element, icon, notify, url} from './app.js';
+import {ask, bytes, call, choose, element, files, icon, notify, url} from './app.js';
 
 const MIB = 1 << 20;
 const WHOLE = 16 * MIB;
@@ -9,23 +10,49 @@ const MAX_PARTS = 9000;
 /** Browsers open six connections to a server. Two are left for pages. */
 const PARALLEL = 4;
 const ATTEMPTS = 6;
-const SHOWN = 100;
-const STORAGE = 'anvil.uploads';
+const SHOWN = 50;
+/** The number of keys that one request checks. */
+const CHECKED = 100;
+const REFRESH_MILLIS = 2000;
+const SPEED_MILLIS = 5000;
+const LARGE_FILES = 'anvil.uploads';
+const BATCHES = 'anvil.batches';
 
 const queue = [];
+/** Batches of an earlier page: {bucket, prefix, name, folder, total, done, replaces}. */
+let interrupted = [];
 let running = 0;
+let checking = 0;
+let skipped = 0;
+let refreshed = 0;
 
-function remembered() {
-  return JSON.parse(localStorage.getItem(STORAGE) ?? '[]');
+function remembered(storage) {
+  return JSON.parse(localStorage.getItem(storage) ?? '[]');
 }
 
-function remember(change) {
-  const uploads = change(remembered());
-  if (uploads.length) {
-    localStorage.setItem(STORAGE, JSON.stringify(uploads));
+/** Replaces the records that match by another one, or by none. */
+function remember(storage, matches, record) {
+  const records = [...remembered(storage).filter(each => !matches(each)), ...record ? [record] : []];
+  if (records.length) {
+    localStorage.setItem(storage, JSON.stringify(records));
   } else {
-    localStorage.removeItem(STORAGE);
+    localStorage.removeItem(storage);
   }
+}
+
+function sameBatch(first, second) {
+  return ['bucket', 'prefix', 'name', 'total'].every(field => first[field] === second[field]);
+}
+
+function advance(batch, count) {
+  if (batch) {
+    batch.done += count;
+    remember(BATCHES, each => sameBatch(each, batch), batch.done < batch.total && batch);
+  }
+}
+
+function isActive(upload) {
+  return upload.state === 'running' || upload.state === 'waiting';
 }
 
 class Upload {
@@ -36,8 +63,9 @@ class Upload {
   requests = new Set();
   parts = null;
 
-  constructor(bucket, key, size, file) {
-    Object.assign(this, {bucket, key, size, file});
+  /** With `keep`, the store refuses to replace a file. */
+  constructor({bucket, key, size, file, keep, batch, id}) {
+    Object.assign(this, {bucket, key, size, file, keep, batch, id});
   }
 
   get path() {
@@ -45,7 +73,7 @@ class Upload {
   }
 
   get loaded() {
-    return Math.min(this.size, this.stored + [...this.sent.values()].reduce((sum, bytes) => sum + bytes, 0));
+    return Math.min(this.size, this.stored + [...this.sent.values()].reduce((sum, part) => sum + part, 0));
   }
 
   matches(other) {
@@ -54,12 +82,12 @@ class Upload {
 
   /** Determines what is left to send. */
   async begin() {
-    const {bucket, key, size, file} = this;
+    const {bucket, key, size, file, keep} = this;
     if (size <= WHOLE) {
       this.parts = [{number: 0, blob: file}];
       return;
     }
-    const known = remembered().find(each => this.matches(each) && each.size === size && each.modified === file.lastModified);
+    const known = remembered(LARGE_FILES).find(each => this.matches(each) && each.size === size && each.modified === file.lastModified);
     let stored = [];
     if (known) {
       try {
@@ -72,8 +100,7 @@ class Upload {
     const partSize = Math.max(WHOLE, Math.ceil(size / MAX_PARTS / MIB) * MIB);
     if (!this.id) {
       this.id = (await call('POST', url(this.path, {key, type: file.type}))).id;
-      remember(all => [...all.filter(each => !this.matches(each)),
-        {bucket, key, size, modified: file.lastModified, id: this.id}]);
+      remember(LARGE_FILES, each => this.matches(each), {bucket, key, size, keep, modified: file.lastModified, id: this.id});
     }
     const complete = new Set(stored.map(part => part.number));
     this.parts = [];
@@ -88,7 +115,7 @@ class Upload {
   }
 
   send({number, blob}) {
-    const target = number === 0 ? url(`${this.path}/whole`, {key: this.key, type: this.file.type})
+    const target = number === 0 ? url(`${this.path}/whole`, {key: this.key, type: this.file.type, keep: this.keep})
         : url(`${this.path}/${encodeURIComponent(this.id)}/${number}`, {key: this.key});
     return new Promise((resolve, reject) => {
       const request = new XMLHttpRequest();
@@ -109,6 +136,7 @@ class Upload {
         } else {
           const failure = new Error(request.responseText || 'The connection was interrupted.');
           failure.final = request.status >= 400 && request.status < 500 && request.status !== 408 && request.status !== 429;
+          failure.status = request.status;
           reject(failure);
         }
       };
@@ -118,14 +146,15 @@ class Upload {
 
   async finish() {
     if (this.id) {
-      await call('POST', url(`${this.path}/${encodeURIComponent(this.id)}/complete`, {key: this.key}));
+      await call('POST', url(`${this.path}/${encodeURIComponent(this.id)}/complete`, {key: this.key, keep: this.keep}));
       this.forget();
     }
     this.state = 'done';
+    advance(this.batch, 1);
   }
 
   forget() {
-    remember(all => all.filter(each => !this.matches(each)));
+    remember(LARGE_FILES, each => this.matches(each));
   }
 
   pause() {
@@ -134,14 +163,14 @@ class Upload {
   }
 
   resume() {
-    this.state = this.parts ? 'running' : 'waiting';
+    this.state = this.parts || this.busy ? 'running' : 'waiting';
     this.problem = '';
-    work();
   }
 
   cancel() {
     this.pause();
     queue.splice(queue.indexOf(this), 1);
+    advance(this.batch, 1);
     if (this.id) {
       call('DELETE', url(`${this.path}/${encodeURIComponent(this.id)}`, {key: this.key})).catch(() => {});
       this.forget();
@@ -151,7 +180,7 @@ class Upload {
 
   fail(failure) {
     if (this.state !== 'paused') {
-      this.state = 'failed';
+      this.state = failure.status === 412 ? 'exists' : 'failed';
       this.problem = failure.message;
     }
   }
@@ -166,6 +195,10 @@ function work() {
     if (upload.state === 'waiting') {
       upload.state = 'running';
       occupy(async () => upload.begin(), upload);
+    }
+    if (upload.state === 'running' && !upload.busy && upload.parts?.length === 0) {
+      // Only the completion is left, which has failed before.
+      occupy(async () => {}, upload);
     }
     while (running < PARALLEL && upload.state === 'running' && upload.parts?.length) {
       const part = upload.parts.shift();
@@ -195,8 +228,10 @@ async function occupy(task, upload) {
   }
   running--;
   work();
-  if (upload.state === 'done' && !queue.some(each => each.state === 'running' || each.state === 'waiting')) {
-    document.dispatchEvent(new CustomEvent('anvil:uploaded'));
+  const finished = !queue.some(isActive);
+  if (finished ? queue.some(each => each.state === 'done') : upload.state === 'done' && performance.now() - refreshed > REFRESH_MILLIS) {
+    refreshed = performance.now();
+    document.dispatchEvent(new CustomEvent('anvil:uploaded', {detail: {finished}}));
   }
 }
 
@@ -219,29 +254,80 @@ async function attempt(upload, part) {
   }
 }
 
-export function addFiles(files, bucket, prefix) {
-  for (const file of files) {
-    add(file, bucket, prefix + (file.webkitRelativePath || file.name));
+/** The destination is {bucket, prefix, consequence}; the latter says what becomes of replaced files. */
+export function addFiles(chosen, destination) {
+  return addBatch(chosen.map(file => ({file, path: file.webkitRelativePath || file.name})), destination);
+}
+
+async function addBatch(chosen, {bucket, prefix, consequence = ''}) {
+  if (!chosen.length) {
+    return;
   }
+  const roots = [...new Set(chosen.map(({path}) => path.split('/')[0]))].sort();
+  const batch = {bucket, prefix, name: roots[0] + (roots.length > 1 ? ` and ${roots.length - 1} more` : ''),
+    folder: roots.length === 1 && chosen[0].path.includes('/'), total: chosen.length, done: 0, replaces: false};
+  const earlier = interrupted.find(each => sameBatch(each, batch));
+  const existing = await findExisting(bucket, chosen.map(({path}) => prefix + path));
+  if (!existing) {
+    return;
+  }
+  // When a batch continues that replaces nothing, the existing files are those that it has uploaded or skipped.
+  if (existing.size && !(earlier && !earlier.replaces)) {
+    const what = existing.size === 1 ? `“${[...existing][0].slice(prefix.length)}” exists`
+        : `${existing.size.toLocaleString('en')} of ${files(chosen.length)} exist`;
+    const choice = await choose(`${what} already. ${consequence}`, 'Replace', 'danger', existing.size < chosen.length && 'Skip');
+    if (!choice) {
+      return;
+    }
+    batch.replaces = choice === 'Replace';
+  }
+  if (queue.every(upload => upload.state === 'done')) {
+    queue.length = skipped = 0;
+  }
+  interrupted = interrupted.filter(each => each !== earlier);
+  const wanted = chosen.filter(({path}) => batch.replaces || !existing.has(prefix + path));
+  // A single large file has a record of its own.
+  const recorded = chosen.length > 1 || chosen[0].file.size <= WHOLE ? batch : null;
+  skipped += chosen.length - wanted.length;
+  advance(recorded, chosen.length - wanted.length);
+  add(wanted.map(({file, path}) => new Upload({bucket, key: prefix + path, size: file.size, file, keep: !existing.has(prefix + path), batch: recorded})));
+}
+
+/** Returns the keys that exist, or null after a failure. */
+async function findExisting(bucket, keys) {
+  const existing = new Set();
+  checking += keys.length;
+  draw();
+  try {
+    for (let start = 0; start < keys.length; start += CHECKED) {
+      (await call('POST', `/buckets/${bucket}/uploads/existing`, keys.slice(start, start + CHECKED))).forEach(key => existing.add(key));
+    }
+    return existing;
+  } catch (failure) {
+    notify('problem', `Nothing was uploaded. ${failure.message}`);
+    return null;
+  } finally {
+    checking -= keys.length;
+    draw();
+  }
+}
+
+function add(uploads) {
+  for (const stopped of queue.filter(each => PROBLEMS.includes(each.state) && uploads.some(upload => upload.matches(each)))) {
+    queue.splice(queue.indexOf(stopped), 1);
+    // The same batch may have begun again, with a record of its own.
+    advance(uploads.some(({batch}) => batch && stopped.batch && sameBatch(batch, stopped.batch)) ? null : stopped.batch, 1);
+  }
+  uploads.forEach(upload => queue.push(upload));
   work();
 }
 
-function add(file, bucket, key) {
-  const upload = new Upload(bucket, key, file.size, file);
-  const known = queue.findIndex(each => each.matches(upload) && ['interrupted', 'done', 'failed'].includes(each.state));
-  if (known >= 0) {
-    queue.splice(known, 1);
-  }
-  queue.push(upload);
-}
-
-/** Adds dropped files and folders. The entries must be read before the first pause of the script. */
-export async function addDropped(transfer, bucket, prefix) {
-  const entries = [...transfer.items].map(item => item.webkitGetAsEntry()).filter(Boolean);
-  const files = [];
+/** Adds dropped files and folders. */
+export async function addDropped(entries, destination) {
+  const dropped = [];
   const read = async (entry, path) => {
     if (entry.isFile) {
-      files.push([await new Promise((resolve, reject) => entry.file(resolve, reject)), path + entry.name]);
+      dropped.push({file: await new Promise((resolve, reject) => entry.file(resolve, reject)), path: path + entry.name});
       return;
     }
     const reader = entry.createReader();
@@ -262,41 +348,60 @@ export async function addDropped(transfer, bucket, prefix) {
   } catch {
     notify('problem', 'The browser could not read all dropped files.');
   }
-  files.forEach(([file, path]) => add(file, bucket, prefix + path));
-  work();
+  await addBatch(dropped, destination);
 }
 
 /** Lists the uploads that a reload has interrupted. Only the person can give the browser their files again. */
 export function showInterrupted() {
-  for (const known of remembered()) {
-    const upload = new Upload(known.bucket, known.key, known.size, null);
-    upload.id = known.id;
-    upload.state = 'interrupted';
-    if (!queue.some(each => each.matches(upload))) {
-      queue.push(upload);
-    }
+  interrupted = remembered(BATCHES);
+  for (const known of remembered(LARGE_FILES)) {
+    queue.push(Object.assign(new Upload({keep: false, ...known}), {state: 'interrupted'}));
   }
   draw();
 }
 
+// A batch that makes progress belongs to another tab.
+window.addEventListener('storage', () => {
+  interrupted = interrupted.filter(batch => remembered(BATCHES).some(each => sameBatch(each, batch) && each.done === batch.done));
+  draw();
+});
+
 function chooseAgain(upload) {
   const input = element('input', {type: 'file', change: () => {
     const file = input.files[0];
-    if (file.size !== upload.size) {
+    if (file.size === upload.size) {
+      add([new Upload({...upload, file, id: undefined})]);
+    } else {
       notify('problem', `This is another file. Choose ${upload.key.split('/').pop()}.`);
-      return;
     }
-    add(file, upload.bucket, upload.key);
-    work();
   }});
   input.click();
 }
 
-// The panel.
+function chooseBatchAgain(batch) {
+  const input = element('input', {type: 'file', multiple: true, webkitdirectory: batch.folder, change: () => {
+    if (batch.folder && input.files[0]?.webkitRelativePath.split('/')[0] !== batch.name) {
+      notify('problem', `This is another folder. Choose ${batch.name}.`);
+    } else {
+      addFiles([...input.files], batch);
+    }
+  }});
+  input.click();
+}
 
-const rows = new Map();
+function dismiss(batch) {
+  interrupted = interrupted.filter(each => each !== batch);
+  remember(BATCHES, each => sameBatch(each, batch));
+  draw();
+}
+
+// The panel: one bar for all files, and a row for each problem.
+
+const PROBLEMS = ['failed', 'exists', 'interrupted'];
 let panel = null;
 let planned = false;
+/** The progress of the last seconds: [time, bytes]. */
+let samples = [];
 
 function draw() {
   if (!planned) {
@@ -313,96 +418,120 @@ function button(label, symbol, click) {
       icon(symbol));
 }
 
-function row(upload) {
-  const parts = {
-    name: element('span', {class: 'truncate', title: upload.key}, upload.key.split('/').pop()),
-    state: element('small', {class: 'soft'}),
-    progress: element('progress', {max: 1, value: 0, 'aria-label': upload.key}),
-    buttons: element('span', {class: 'row'}),
-  };
-  parts.row = element('li', {}, element('div', {}, parts.name, parts.progress, parts.state), parts.buttons);
-  return parts;
+function row(name, text, label, run, cancel) {
+  return element('li', {}, element('div', {}, element('span', {class: 'truncate', title: name}, name), element('small', {class: 'soft'}, text)),
+      element('button', {class: 'button', type: 'button', click: run}, label), button(`Give up ${name}`, 'x', cancel));
 }
 
-const LABELS = {waiting: 'Waiting', paused: 'Paused', done: 'Uploaded', interrupted: 'Interrupted. Choose the file again to continue'};
-
-function buttons(upload) {
-  const cancel = button('Cancel', 'x', () => upload.cancel());
-  switch (upload.state) {
-    case 'running': return [button('Pause', 'pause', () => { upload.pause(); draw(); }), cancel];
-    case 'paused': return [button('Continue', 'play', () => upload.resume()), cancel];
-    case 'failed': return [button('Try again', 'refresh', () => upload.resume()), cancel];
-    case 'interrupted': return [button('Choose the file', 'file', () => chooseAgain(upload)), cancel];
-    case 'waiting': return [cancel];
-    default: return [];
+function problemRow(problem) {
+  if (!(problem instanceof Upload)) {
+    const {bucket, prefix, name, total, done, folder} = problem;
+    return row(name, `${(total - done).toLocaleString('en')} of ${files(total)} ${total - done === 1 ? 'is' : 'are'} missing in ${bucket}/${prefix}`,
+        folder ? 'Choose the folder again' : 'Choose again', () => chooseBatchAgain(problem), () => dismiss(problem));
   }
+  const [text, label, run] = {
+    failed: [problem.problem, 'Try again', () => resume([problem])],
+    exists: ['A file with this name exists already.', 'Replace', () => resume([Object.assign(problem, {keep: false})])],
+    interrupted: ['Interrupted. It continues where it stopped.', 'Choose the file', () => chooseAgain(problem)],
+  }[problem.state];
+  return row(problem.key.split('/').pop(), text, label, run, () => problem.cancel());
+}
+
+function resume(uploads) {
+  uploads.forEach(upload => upload.resume());
+  work();
+}
+
+function inState(state) {
+  return queue.filter(upload => upload.state === state);
+}
+
+/** Returns the speed and the time that is left, as soon as they are known. */
+function forecast(loaded, size) {
+  const now = performance.now();
+  samples = [...samples.filter(([time], at) => (samples[at + 1]?.[0] ?? now) > now - SPEED_MILLIS), [now, loaded]];
+  const [since, before] = samples[0];
+  if (now - since < 1000 || loaded <= before) {
+    return '';
+  }
+  const speed = (loaded - before) * 1000 / (now - since);
+  const seconds = Math.ceil((size - loaded) / speed);
+  const left = seconds < 90 ? `${Math.max(1, seconds)} s` : seconds < 5400 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3600).toFixed(1)} h`;
+  return ` · ${bytes(Math.round(speed))}/s · ${left} left`;
+}
+
+function createPanel() {
+  panel = {title: element('h2', {class: 'truncate'}), bar: element('progress', {'max': 1, 'aria-label': 'All uploads'}),
+    detail: element('small', {class: 'soft'}), list: element('ul', {}), problems: [],
+    pause: button('Pause', 'pause', () => { queue.filter(isActive).forEach(upload => upload.pause()); draw(); }),
+    resume: button('Continue', 'play', () => resume(inState('paused'))),
+    retry: button('Try all again', 'refresh', () => resume(inState('failed')))};
+  document.getElementById('transfers').replaceChildren(element('section', {'class': 'transfers card', 'aria-label': 'Uploads'},
+      element('div', {class: 'row', role: 'status'}, panel.title, panel.pause, panel.resume, panel.retry, button('Close', 'x', close)),
+      panel.bar, panel.detail, panel.list));
 }
 
 function render() {
-  const host = document.getElementById('transfers');
-  if (!queue.length) {
-    host.replaceChildren();
+  const folder = document.querySelector('anvil-folder');
+  folder?.classList.toggle('uploading', queue.some(upload => isActive(upload) && upload.bucket === folder.dataset.bucket
+      && upload.key.startsWith(folder.dataset.prefix ?? '')));
+  if (!queue.length && !interrupted.length && !checking && !skipped) {
+    document.getElementById('transfers').replaceChildren();
     panel = null;
-    rows.clear();
     return;
   }
   if (!panel) {
-    panel = {title: element('h2', {'aria-live': 'polite'}), list: element('ul', {}), total: element('progress', {max: 1, 'aria-label': 'All uploads'})};
-    host.replaceChildren(element('section', {class: 'transfers card', 'aria-label': 'Uploads'},
-        element('div', {class: 'card-head'}, panel.title, button('Close', 'x', close)), panel.total, panel.list));
+    createPanel();
   }
-  const size = queue.reduce((sum, upload) => sum + upload.size, 0);
-  const loaded = queue.reduce((sum, upload) => sum + (upload.state === 'done' ? upload.size : upload.loaded), 0);
-  const done = queue.filter(upload => upload.state === 'done').length;
-  const active = queue.some(upload => upload.state === 'running' || upload.state === 'waiting');
-  panel.title.textContent = done === queue.length ? `Uploaded ${done === 1 ? '1 file' : `${done} files`}`
-      : active ? `Uploading ${done + 1} of ${queue.length}` : `${queue.length - done} not finished`;
-  panel.total.value = size ? loaded / size : 1;
-  panel.total.hidden = done === queue.length;
-  const order = {failed: 0, interrupted: 0, running: 1, paused: 1, waiting: 2, done: 3};
-  const shown = [...queue].sort((a, b) => order[a.state] - order[b.state]).slice(0, SHOWN);
-  for (const upload of [...rows.keys()].filter(each => !shown.includes(each))) {
-    rows.get(upload).row.remove();
-    rows.delete(upload);
+  const stopped = queue.filter(upload => PROBLEMS.includes(upload.state));
+  const moving = queue.filter(upload => !PROBLEMS.includes(upload.state));
+  const size = moving.reduce((sum, upload) => sum + upload.size, 0);
+  const loaded = moving.reduce((sum, upload) => sum + upload.loaded, 0);
+  const [done, active, paused] = [inState('done').length, queue.some(isActive), inState('paused').length > 0];
+  const what = moving.length === 1 ? moving[0].key.split('/').pop() : files(moving.length);
+  const title = active ? `Uploading ${what}` : paused ? 'Paused' : checking ? `Preparing ${files(checking)}`
+      : stopped.length ? `${files(stopped.length)} not uploaded` : interrupted.length ? 'An upload is not complete' : `Uploaded ${files(done)}`;
+  if (panel.title.textContent !== title) {
+    panel.title.textContent = title;
   }
-  shown.forEach((upload, index) => {
-    if (!rows.has(upload)) {
-      rows.set(upload, row(upload));
-    }
-    const parts = rows.get(upload);
-    if (parts.shown !== upload.state) {
-      parts.shown = upload.state;
-      parts.buttons.replaceChildren(...buttons(upload));
-      parts.progress.hidden = !['running', 'paused'].includes(upload.state);
-    }
-    parts.progress.value = upload.size ? upload.loaded / upload.size : 1;
-    parts.state.textContent = upload.state === 'failed' ? upload.problem : upload.state === 'running'
-        ? `${Math.floor(100 * upload.loaded / Math.max(1, upload.size))} %` : LABELS[upload.state];
-    if (panel.list.children[index] !== parts.row) {
-      panel.list.insertBefore(parts.row, panel.list.children[index] ?? null);
-    }
-  });
+  samples = active ? samples : [];
+  panel.bar.hidden = !active && !paused;
+  panel.bar.value = size ? loaded / size : 0;
+  panel.detail.textContent = active || paused
+      ? `${moving.length > 1 ? `${done.toLocaleString('en')} done · ` : ''}${bytes(loaded)} of ${bytes(size)}${active ? forecast(loaded, size) : ''}`
+      : [done && (stopped.length ? `${files(done)} uploaded` : bytes(size)), skipped && `${files(skipped)} existed already`].filter(Boolean).join(' · ');
+  panel.pause.hidden = !active;
+  panel.resume.hidden = active || !paused;
+  panel.retry.hidden = inState('failed').length < 2;
+  // Buttons that are replaced during a click would lose it.
+  const problems = [...interrupted, ...stopped].slice(0, SHOWN);
+  const shown = problems.flatMap(problem => [problem, problem.state]);
+  if (shown.length !== panel.problems.length || shown.some((each, at) => each !== panel.problems[at])) {
+    panel.problems = shown;
+    panel.list.replaceChildren(...problems.map(problemRow));
+  }
 }
 
 async function close() {
   const open = queue.filter(upload => upload.state !== 'done');
-  if (open.length && !await ask('Cancel the uploads that are not finished?', 'Cancel uploads')) {
+  if ((open.length || interrupted.length) && !await ask('Cancel the uploads that are not finished?', 'Cancel uploads')) {
     return;
   }
-  open.forEach(upload => upload.cancel());
-  queue.length = 0;
+  queue.filter(upload => upload.state !== 'done').forEach(upload => upload.cancel());
+  interrupted.forEach(dismiss);
+  queue.length = skipped = 0;
   draw();
 }
 
-// A finished list would cover a part of the next page.
+// A finished panel would cover a part of the next page.
 document.addEventListener('htmx:afterSettle', event => {
-  if (event.detail.elt.id === 'page' && queue.every(upload => upload.state === 'done')) {
+  if (event.detail.elt.id === 'page' && !interrupted.length && queue.every(upload => upload.state === 'done')) {
     close();
   }
 });
 
 window.addEventListener('beforeunload', event => {
-  if (queue.some(upload => upload.state === 'running' || upload.state === 'waiting')) {
+  if (checking || queue.some(upload => isActive(upload) || upload.state === 'paused')) {
     event.preventDefault();
   }
 });

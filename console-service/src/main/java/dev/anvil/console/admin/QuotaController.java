@@ -5,6 +5,7 @@ import dev.anvil.client.BucketDetail;
 import dev.anvil.client.QuotaUpdate;
 import dev.anvil.client.SizeLimit;
 import dev.anvil.client.TenantInfo;
+import dev.anvil.console.bucket.SettingsOverview;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -23,21 +24,23 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 final class QuotaController {
     private final SignedInGatewayClient client;
+    private final SettingsOverview overview;
 
-    QuotaController(SignedInGatewayClient client) {
+    QuotaController(SignedInGatewayClient client, SettingsOverview overview) {
         this.client = client;
+        this.overview = overview;
     }
 
-    @GetMapping("/admin/buckets/{bucket}/quota")
+    @GetMapping("/buckets/{bucket}/settings/quota")
     String ofBucket(@PathVariable String bucket, ConsoleSession session, Model model) {
         AdminServiceClient server = client.administration(session);
-        model.addAttribute("bucket", bucket);
+        overview.add(bucket, session, model);
         model.addAttribute("detail", server.bucket(bucket));
         model.addAttribute("usage", server.bucketUsage(bucket));
         return "admin/bucket-quota";
     }
 
-    @PostMapping("/admin/buckets/{bucket}/quota")
+    @PostMapping("/buckets/{bucket}/settings/quota")
     String changeBucket(
             @PathVariable String bucket,
             @RequestParam(defaultValue = "") String size,
@@ -47,7 +50,7 @@ final class QuotaController {
         BucketDetail _ =
                 client.administration(session).updateBucket(bucket, new QuotaUpdate(limit(size), limit(objects)));
         Notice.success(response, "Changed the quota");
-        return "redirect:/admin/buckets/{bucket}/quota";
+        return "redirect:/buckets/{bucket}/settings/quota";
     }
 
     @PostMapping("/admin/tenants/{tenant}/quota")

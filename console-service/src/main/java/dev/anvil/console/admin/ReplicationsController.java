@@ -1,6 +1,7 @@
 package dev.anvil.console.admin;
 
 import dev.anvil.client.ReplicationInfo;
+import dev.anvil.console.bucket.SettingsOverview;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -20,9 +21,11 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 final class ReplicationsController {
     private final SignedInGatewayClient client;
+    private final SettingsOverview overview;
 
-    ReplicationsController(SignedInGatewayClient client) {
+    ReplicationsController(SignedInGatewayClient client, SettingsOverview overview) {
         this.client = client;
+        this.overview = overview;
     }
 
     @GetMapping("/admin/replications")
@@ -31,6 +34,14 @@ final class ReplicationsController {
         return "admin/replications";
     }
 
+    /** The same for one bucket, among its settings. */
+    @GetMapping("/buckets/{bucket}/settings/replication")
+    String ofBucket(@PathVariable String bucket, ConsoleSession session, Model model) {
+        overview.add(bucket, session, model);
+        return "admin/bucket-replication";
+    }
+
+    /** @param inSettings whether the form is that among the settings of the bucket */
     @PostMapping("/admin/replications")
     String create(
             @RequestParam String bucket,
@@ -38,13 +49,18 @@ final class ReplicationsController {
             @RequestParam String region,
             @RequestParam String accessKey,
             @RequestParam String secretKey,
+            @RequestParam(defaultValue = "false") boolean inSettings,
             ConsoleSession session,
             HttpServletResponse response) {
         ReplicationInfo created = client.administration(session)
                 .putReplication(
                         bucket.strip(), address(to.strip()), region.strip(), accessKey.strip(), secretKey, false);
         Notice.success(response, "Bucket " + created.bucket() + " is replicated to " + created.target());
-        return "redirect:/admin/replications";
+        return page(created.bucket(), inSettings);
+    }
+
+    private static String page(String bucket, boolean inSettings) {
+        return inSettings ? "redirect:/buckets/" + bucket + "/settings/replication" : "redirect:/admin/replications";
     }
 
     private static URI address(String text) {
@@ -57,9 +73,13 @@ final class ReplicationsController {
     }
 
     @PostMapping("/admin/replications/{bucket}/delete")
-    String delete(@PathVariable String bucket, ConsoleSession session, HttpServletResponse response) {
+    String delete(
+            @PathVariable String bucket,
+            @RequestParam(defaultValue = "false") boolean inSettings,
+            ConsoleSession session,
+            HttpServletResponse response) {
         client.administration(session).deleteReplication(bucket);
         Notice.success(response, "Bucket " + bucket + " is no longer replicated");
-        return "redirect:/admin/replications";
+        return page(bucket, inSettings);
     }
 }

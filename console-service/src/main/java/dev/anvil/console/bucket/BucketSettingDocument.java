@@ -6,13 +6,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketLifecycleConfiguration;
+import software.amazon.awssdk.services.s3.model.BucketLoggingStatus;
 import software.amazon.awssdk.services.s3.model.CORSConfiguration;
+import software.amazon.awssdk.services.s3.model.NotificationConfiguration;
 import software.amazon.awssdk.services.s3.model.ObjectLockConfiguration;
 import software.amazon.awssdk.services.s3.model.PublicAccessBlockConfiguration;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryptionConfiguration;
 import software.amazon.awssdk.services.s3.model.Tagging;
 import software.amazon.awssdk.services.s3.model.VersioningConfiguration;
+import software.amazon.awssdk.services.s3.model.WebsiteConfiguration;
 
 /** The settings that S3 stores as documents. */
 public enum BucketSettingDocument {
@@ -83,6 +86,34 @@ public enum BucketSettingDocument {
                     .corsConfiguration(
                             AwsCliJson.fromMap(document, CORSConfiguration.builder(), CORSConfiguration.class))),
             (s3, bucket) -> s3.deleteBucketCors(b -> b.bucket(bucket))),
+    WEBSITE(
+            "Website",
+            "put-bucket-website",
+            "website-configuration",
+            (s3, bucket) -> AwsCliJson.toMap(s3.getBucketWebsite(b -> b.bucket(bucket))),
+            (s3, bucket, document) -> s3.putBucketWebsite(b -> b.bucket(bucket)
+                    .websiteConfiguration(
+                            AwsCliJson.fromMap(document, WebsiteConfiguration.builder(), WebsiteConfiguration.class))),
+            (s3, bucket) -> s3.deleteBucketWebsite(b -> b.bucket(bucket))),
+    EVENTS(
+            "Events",
+            "put-bucket-notification-configuration",
+            "notification-configuration",
+            (s3, bucket) -> AwsCliJson.toMap(s3.getBucketNotificationConfiguration(b -> b.bucket(bucket))),
+            (s3, bucket, document) -> s3.putBucketNotificationConfiguration(b -> b.bucket(bucket)
+                    .notificationConfiguration(AwsCliJson.fromMap(
+                            document, NotificationConfiguration.builder(), NotificationConfiguration.class))),
+            (s3, bucket) ->
+                    s3.putBucketNotificationConfiguration(b -> b.bucket(bucket).notificationConfiguration(_ -> {}))),
+    ACCESS_LOGS(
+            "Access logs",
+            "put-bucket-logging",
+            "bucket-logging-status",
+            (s3, bucket) -> AwsCliJson.toMap(s3.getBucketLogging(b -> b.bucket(bucket))),
+            (s3, bucket, document) -> s3.putBucketLogging(b -> b.bucket(bucket)
+                    .bucketLoggingStatus(
+                            AwsCliJson.fromMap(document, BucketLoggingStatus.builder(), BucketLoggingStatus.class))),
+            (s3, bucket) -> s3.putBucketLogging(b -> b.bucket(bucket).bucketLoggingStatus(_ -> {}))),
     TAGS(
             "Tags",
             "put-bucket-tagging",

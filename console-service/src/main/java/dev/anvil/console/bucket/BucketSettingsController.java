@@ -1,6 +1,5 @@
 package dev.anvil.console.bucket;
 
-import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.GatewaySettings;
@@ -19,22 +18,26 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** One page for each setting of a bucket. All of them are read and changed by S3, with the rights of the person. */
+/** The settings of a bucket. Their documents are read and changed by S3, with the rights of the person. */
 @Controller
 final class BucketSettingsController {
     private final S3ClientFactory s3;
     private final SignedInGatewayClient api;
     private final GatewaySettings gateway;
+    private final SettingsOverview overview;
 
-    BucketSettingsController(S3ClientFactory s3, SignedInGatewayClient api, GatewaySettings gateway) {
+    BucketSettingsController(
+            S3ClientFactory s3, SignedInGatewayClient api, GatewaySettings gateway, SettingsOverview overview) {
         this.s3 = s3;
         this.api = api;
         this.gateway = gateway;
+        this.overview = overview;
     }
 
     @GetMapping("/buckets/{bucket}/settings")
-    String settings() {
-        return "redirect:/buckets/{bucket}/settings/versioning";
+    String settings(@PathVariable String bucket, ConsoleSession session, Model model) {
+        overview.add(bucket, session, model);
+        return "settings";
     }
 
     @GetMapping("/buckets/{bucket}/settings/{name}")
@@ -48,10 +51,7 @@ final class BucketSettingsController {
         model.addAttribute("examples", BucketPolicyExamples.of(bucket));
         model.addAttribute("tags", SettingFormConverter.tagLines(document));
         model.addAttribute("command", setting.command(bucket, gateway.publicS3Endpoint()));
-        BucketUsageAndPermissions description = api.buckets(session).describe(bucket, "");
-        model.addAttribute("may", description.allows("bucket:write"));
-        model.addAttribute("open", description.isPublic());
-        return "settings";
+        return settings(bucket, session, model);
     }
 
     private static BucketSettingDocument find(String name) {
@@ -73,6 +73,11 @@ final class BucketSettingsController {
         Map<String, Object> document = json == null
                 ? SettingFormConverter.apply(setting, setting.read(client, bucket), form)
                 : json.isBlank() ? Map.of() : AwsCliJson.parse(json);
+        if (setting == BucketSettingDocument.ACCESS_LOGS && form.containsKey("allow") && !document.isEmpty()) {
+            String target = SettingFormConverter.text(form, "target");
+            Map<String, Object> policy = BucketSettingDocument.POLICY.read(client, target);
+            BucketSettingDocument.POLICY.write(client, target, SettingFormConverter.allowLogs(policy, bucket, form));
+        }
         if (document.isEmpty()) {
             setting.remove(client, bucket);
         } else {

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.util.MultiValueMap;
 
@@ -26,6 +28,14 @@ final class SettingFormConverter {
             case VERSIONING -> Map.of("Status", text(form, "status"));
             case LIFECYCLE -> changeRules(current, "Rules", form, SettingFormConverter::lifecycleRule);
             case CORS -> changeRules(current, "CORSRules", form, SettingFormConverter::corsRule);
+            case EVENTS -> changeRules(current, "QueueConfigurations", form, SettingFormConverter::eventRule);
+            case WEBSITE -> website(current, form);
+            case ACCESS_LOGS ->
+                form.containsKey("off")
+                        ? Map.of()
+                        : Map.of(
+                                "LoggingEnabled",
+                                Map.of("TargetBucket", text(form, "target"), "TargetPrefix", text(form, "prefix")));
             case LOCK -> lock(form);
             case ENCRYPTION -> encryption(form);
             case TAGS -> tags(text(form, "tags"));
@@ -51,7 +61,7 @@ final class SettingFormConverter {
     /** Adds a rule, or removes the one with the number in the field {@code remove}. */
     private static Map<String, Object> changeRules(
             Map<String, Object> current, String name, MultiValueMap<String, String> form, Rule added) {
-        List<Object> rules = new ArrayList<>(current.get(name) instanceof List<?> list ? list : List.of());
+        List<Object> rules = new ArrayList<>(SettingSummaries.list(current.get(name)));
         String removed = text(form, "remove");
         if (removed.isEmpty()) {
             rules.add(added.of(form));
@@ -61,7 +71,61 @@ final class SettingFormConverter {
                 Object _ = rules.remove(index);
             }
         }
-        return rules.isEmpty() ? Map.of() : Map.of(name, rules);
+        return with(current, name, rules.isEmpty() ? null : rules);
+    }
+
+    /** Returns the document with another value, or without it. Parts that the form does not show stay. */
+    private static Map<String, Object> with(Map<String, Object> document, String name, @Nullable Object value) {
+        Map<String, Object> changed = new LinkedHashMap<>(document);
+        changed.compute(name, (_, _) -> value);
+        return changed;
+    }
+
+    private static Map<String, Object> website(Map<String, Object> current, MultiValueMap<String, String> form) {
+        if (form.containsKey("off")) {
+            return Map.of();
+        }
+        String error = text(form, "error");
+        return with(
+                with(current, "IndexDocument", Map.of("Suffix", text(form, "index"))),
+                "ErrorDocument",
+                error.isEmpty() ? null : Map.of("Key", error));
+    }
+
+    private static Map<String, Object> eventRule(MultiValueMap<String, String> form) {
+        List<Map<String, String>> filters = Stream.of("prefix", "suffix")
+                .filter(name -> !text(form, name).isEmpty())
+                .map(name -> Map.of("Name", name, "Value", text(form, name)))
+                .toList();
+        return with(
+                Map.of(
+                        "QueueArn",
+                        "arn:minio:sqs::" + text(form, "webhook") + ":webhook",
+                        "Events",
+                        form.getOrDefault("event", List.of())),
+                "Filter",
+                filters.isEmpty() ? null : Map.of("Key", Map.of("FilterRules", filters)));
+    }
+
+    /** Returns the policy of the bucket that receives the access logs, with a statement that allows their delivery. */
+    static Map<String, Object> allowLogs(
+            Map<String, Object> policy, String source, MultiValueMap<String, String> form) {
+        Map<String, Object> delivery = Map.of(
+                "Effect",
+                "Allow",
+                "Principal",
+                Map.of("Service", "logging.s3.amazonaws.com"),
+                "Action",
+                "s3:PutObject",
+                "Resource",
+                "arn:aws:s3:::" + text(form, "target") + "/" + text(form, "prefix") + "*",
+                "Condition",
+                Map.of("ArnLike", Map.of("aws:SourceArn", "arn:aws:s3:::" + source)));
+        List<Object> statements = new ArrayList<>(SettingSummaries.list(policy.get("Statement")));
+        if (!statements.contains(delivery)) {
+            statements.add(delivery);
+        }
+        return with(policy.isEmpty() ? Map.of("Version", "2012-10-17") : policy, "Statement", statements);
     }
 
     private static Map<String, Object> lifecycleRule(MultiValueMap<String, String> form) {
@@ -140,7 +204,7 @@ final class SettingFormConverter {
                 : "";
     }
 
-    private static String text(MultiValueMap<String, String> form, String field) {
+    static String text(MultiValueMap<String, String> form, String field) {
         String value = form.getFirst(field);
         return value == null ? "" : value.strip();
     }

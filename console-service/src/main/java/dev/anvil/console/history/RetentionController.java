@@ -1,8 +1,8 @@
 package dev.anvil.console.history;
 
-import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.client.history.BucketHistory;
 import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.console.bucket.SettingsOverview;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -27,17 +27,17 @@ final class RetentionController {
             .toList();
 
     private final SignedInGatewayClient api;
+    private final SettingsOverview overview;
 
-    RetentionController(SignedInGatewayClient api) {
+    RetentionController(SignedInGatewayClient api, SettingsOverview overview) {
         this.api = api;
+        this.overview = overview;
     }
 
     @GetMapping("/buckets/{bucket}/settings/history")
     String show(@PathVariable String bucket, ConsoleSession session, Model model) {
-        BucketUsageAndPermissions access = api.buckets(session).describe(bucket, "");
-        Optional<BucketHistory> history = api.historyOf(session, bucket, access);
-        model.addAttribute("access", access);
-        model.addAttribute("history", history.orElse(null));
+        overview.add(bucket, session, model);
+        Optional<BucketHistory> history = Optional.ofNullable((BucketHistory) model.getAttribute("history"));
         model.addAttribute(
                 "retentions",
                 Stream.concat(

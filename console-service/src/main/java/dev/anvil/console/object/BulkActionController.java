@@ -13,6 +13,7 @@ import org.springframework.web.bind.annotation.RestController;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
@@ -30,7 +31,7 @@ final class BulkActionController {
         this.s3 = s3;
     }
 
-    /** @param keys keys of objects, and prefixes of folders, which end with a slash */
+    /** @param keys keys of objects, and prefixes of folders, see {@link Folder#isPrefix} */
     record Selection(List<String> keys) {
         Selection {
             keys = List.copyOf(keys);
@@ -49,14 +50,29 @@ final class BulkActionController {
         }
     }
 
+    /** What happens to a file whose target exists. */
+    enum IfExists {
+        ASK,
+        SKIP,
+        REPLACE
+    }
+
     /** @param after the last copied key of the first folder of the selection */
-    record Transfer(List<String> keys, String prefix, String toBucket, String toPrefix, String after, boolean move) {
+    record Transfer(
+            List<String> keys,
+            String prefix,
+            String toBucket,
+            String toPrefix,
+            String after,
+            boolean move,
+            IfExists ifExists) {
         Transfer {
             keys = List.copyOf(keys);
         }
     }
 
-    record Transferred(int copied, List<String> remaining, String after) {}
+    /** @param existing the target at which the transfer has stopped for a question, or empty */
+    record Transferred(int copied, List<String> remaining, String after, String existing) {}
 
     @PostMapping("/buckets/{bucket}/delete")
     Deletion delete(@PathVariable String bucket, @RequestBody Selection selection, ConsoleSession session) {
@@ -66,7 +82,7 @@ final class BulkActionController {
         for (String selected : selection.keys()) {
             if (keys.size() >= PAGE_SIZE) {
                 remaining.add(selected);
-            } else if (selected.endsWith("/")) {
+            } else if (Folder.isPrefix(selected)) {
                 List<S3Object> found = client.listObjectsV2(request ->
                                 request.bucket(bucket).prefix(selected).maxKeys(PAGE_SIZE - keys.size()))
                         .contents();
@@ -130,57 +146,76 @@ final class BulkActionController {
         S3Client client = s3.as(session);
         if (transfer.toBucket().equals(bucket)
                 && transfer.keys().stream()
-                        .anyMatch(
-                                key -> key.endsWith("/") && transfer.toPrefix().startsWith(key))) {
+                        .anyMatch(key ->
+                                Folder.isPrefix(key) && transfer.toPrefix().startsWith(key))) {
             throw new ProblemException(
                     HttpStatus.BAD_REQUEST, "A folder cannot contain itself", "Choose a target outside of the folder.");
         }
         int copied = 0;
         List<String> remaining = new ArrayList<>(transfer.keys());
         String after = transfer.after();
-        while (!remaining.isEmpty() && copied < MAX_COPIES) {
+        for (int tried = 0; !remaining.isEmpty() && tried < MAX_COPIES; ) {
             String first = remaining.getFirst();
-            if (!first.endsWith("/")) {
-                copy(client, bucket, first, transfer);
-                copied++;
-                remaining.removeFirst();
-                continue;
+            int limit = MAX_COPIES - tried;
+            List<String> keys = Folder.isPrefix(first) ? keys(client, bucket, first, after, limit) : List.of(first);
+            for (String key : keys) {
+                if (copy(client, bucket, key, transfer)) {
+                    copied++;
+                } else if (transfer.ifExists() != IfExists.SKIP) {
+                    return new Transferred(copied, remaining, after, target(key, transfer));
+                }
+                after = key;
             }
-            String start = after;
-            int limit = MAX_COPIES - copied;
-            List<S3Object> page = client.listObjectsV2(request -> request.bucket(bucket)
-                            .prefix(first)
-                            .startAfter(start.isEmpty() ? null : start)
-                            .maxKeys(limit))
-                    .contents();
-            for (S3Object object : page) {
-                copy(client, bucket, object.key(), transfer);
-                copied++;
-                after = object.key();
-            }
-            if (page.size() < limit) {
+            tried += Math.max(1, keys.size());
+            if (!Folder.isPrefix(first) || keys.size() < limit) {
                 remaining.removeFirst();
                 after = "";
             }
         }
-        return new Transferred(copied, remaining, after);
+        return new Transferred(copied, remaining, after, "");
     }
 
-    private static void copy(S3Client client, String bucket, String key, Transfer transfer) {
-        String relative = key.startsWith(transfer.prefix())
-                ? key.substring(transfer.prefix().length())
-                : key;
-        String target = transfer.toPrefix() + relative;
+    private static List<String> keys(S3Client client, String bucket, String prefix, String after, int limit) {
+        return client
+                .listObjectsV2(request -> request.bucket(bucket)
+                        .prefix(prefix)
+                        .startAfter(after.isEmpty() ? null : after)
+                        .maxKeys(limit))
+                .contents()
+                .stream()
+                .map(S3Object::key)
+                .toList();
+    }
+
+    private static String target(String key, Transfer transfer) {
+        return transfer.toPrefix()
+                + (key.startsWith(transfer.prefix())
+                        ? key.substring(transfer.prefix().length())
+                        : key);
+    }
+
+    /** Returns false if the target exists and may not be replaced. */
+    private static boolean copy(S3Client client, String bucket, String key, Transfer transfer) {
+        String target = target(key, transfer);
         if (bucket.equals(transfer.toBucket()) && key.equals(target)) {
             throw new ProblemException(
                     HttpStatus.CONFLICT, "The target is the same", "Choose another folder or bucket.");
         }
-        client.copyObject(request -> request.sourceBucket(bucket)
-                .sourceKey(key)
-                .destinationBucket(transfer.toBucket())
-                .destinationKey(target));
+        try {
+            client.copyObject(request -> request.sourceBucket(bucket)
+                    .sourceKey(key)
+                    .destinationBucket(transfer.toBucket())
+                    .destinationKey(target)
+                    .ifNoneMatch(transfer.ifExists() == IfExists.REPLACE ? null : "*"));
+        } catch (S3Exception e) {
+            if (e.statusCode() == HttpStatus.PRECONDITION_FAILED.value()) {
+                return false;
+            }
+            throw e;
+        }
         if (transfer.move()) {
             client.deleteObject(request -> request.bucket(bucket).key(key));
         }
+        return true;
     }
 }

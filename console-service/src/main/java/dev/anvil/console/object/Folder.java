@@ -72,6 +72,11 @@ public record Folder(String bucket, String prefix, @Nullable PointInTime at) {
         return crumbs;
     }
 
+    /** Returns whether a key is selected with everything that begins with it. The empty one is the whole bucket. */
+    static boolean isPrefix(String selected) {
+        return selected.isEmpty() || selected.endsWith("/");
+    }
+
     /** Returns the last part of a key. */
     static String nameOf(String key) {
         String bare = key.endsWith("/") ? key.substring(0, key.length() - 1) : key;

@@ -4,6 +4,7 @@ import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.console.history.BoundedChanges;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,13 +13,18 @@ import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
 /**
- * A part of a folder. It costs one request for at most 1,000 keys or versions, whatever the size of the folder.
+ * A part of a folder. It costs one request for at most 1,000 keys or versions, whatever the size of the folder, and
+ * the first part of a search costs two.
  *
  * @param next where the next part begins, or null after the last one
  * @param incomplete whether the folder has more entries than could be sorted
+ * @param searched how far the folder and those below it were searched, or null
  */
 public record FolderListing(
-        List<ListingEntry> entries, @Nullable String next, boolean incomplete) {
+        List<ListingEntry> entries,
+        @Nullable String next,
+        boolean incomplete,
+        @Nullable SearchPosition searched) {
     private static final int PAGE_SIZE = 100;
 
     /** The maximum page size of S3. S3 lists by name, so only the entries of one page can be sorted differently. */
@@ -28,13 +34,52 @@ public record FolderListing(
         entries = List.copyOf(entries);
     }
 
+    private FolderListing(List<ListingEntry> entries, @Nullable String next, boolean incomplete) {
+        this(entries, next, incomplete, null);
+    }
+
     /** @param after {@link #next} of the part before, or empty */
     static FolderListing of(FolderQuery query, String after, S3Client client) {
+        if (query.isSearch()) {
+            return search(query, after, client);
+        }
         FolderListing listed = query.deleted() ? deleted(query, after, client) : existing(query, after, client);
         return query.order() == SortOrder.NAME
                 ? listed
                 : new FolderListing(
                         listed.entries.stream().sorted(query.order().entries()).toList(), null, listed.next != null);
+    }
+
+    /**
+     * Lists the names that begin with the text first, because S3 finds them at once in a folder of any size. The other
+     * matches follow.
+     */
+    private static FolderListing search(FolderQuery query, String after, S3Client client) {
+        List<ListingEntry> found = new ArrayList<>();
+        SearchPosition position = null;
+        String next = null;
+        if (!SearchPosition.isPosition(after)) {
+            FolderListing beginning = existing(query, after, client);
+            found.addAll(beginning.entries);
+            next = beginning.next;
+        }
+        if (next == null) {
+            SearchPosition start =
+                    SearchPosition.isPosition(after) ? SearchPosition.parse(after) : SearchPosition.START;
+            FolderScan scan = FolderScan.of(query.folder(), start.token(), client);
+            String prefix = query.folder().prefix() + query.filter();
+            scan.matches(query.filter(), start.key()).stream()
+                    .filter(entry ->
+                            !entry.key().startsWith(prefix) || entry.parent().length() > prefix.length())
+                    .forEach(found::add);
+            position = start.after(scan);
+            next = scan.next() == null ? null : position.text();
+        }
+        boolean sorted = query.order() != SortOrder.NAME;
+        if (sorted) {
+            found.sort(query.order().entries());
+        }
+        return new FolderListing(found, next, sorted && next != null && !found.isEmpty(), position);
     }
 
     /** Lists the first files in a folder and below it that an undeletion would bring back. */

@@ -1,31 +1,53 @@
 package dev.anvil.console.object;
 
 import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.console.limit.ConsoleMemory;
+import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.PointInTime;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseBody;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.GetBucketVersioningResponse;
 
 /** Shows the content of a folder page by page, so that its size does not matter. */
 @Controller
 final class FolderListingController {
+    /** A page of 1,000 long keys, as XML and as objects. */
+    private static final int PAGE_MEMORY_BYTES = 4 << 20;
+
+    private static final int MAX_MATCHES = 20;
+
     private final S3ClientFactory s3;
     private final SignedInGatewayClient api;
+    private final ConsoleMemory memory;
 
-    FolderListingController(S3ClientFactory s3, SignedInGatewayClient api) {
+    FolderListingController(S3ClientFactory s3, SignedInGatewayClient api, ConsoleMemory memory) {
         this.s3 = s3;
         this.api = api;
+        this.memory = memory;
     }
+
+    /** A part of the size of a folder. */
+    record Size(int files, long bytes, @Nullable String next) {}
+
+    /** A part of the result of a search, for the command palette. */
+    record Matches(
+            List<ListingEntry> entries,
+            long searched,
+            @Nullable String next) {}
 
     @GetMapping("/buckets/{bucket}")
     String folder(
@@ -36,9 +58,10 @@ final class FolderListingController {
             @RequestParam(defaultValue = "false") boolean deleted,
             @RequestParam(required = false) @Nullable PointInTime at,
             ConsoleSession session,
+            HttpServletRequest request,
             Model model) {
         FolderQuery query = new FolderQuery(new Folder(bucket, prefix, at), filter, order, deleted && at == null);
-        list(query, "", session, model);
+        list(query, "", session, request, model);
         BucketUsageAndPermissions description =
                 api.buckets(session).describe(bucket, query.folder().prefix());
         model.addAttribute("bucket", at == null ? description : description.withoutObjectChanges());
@@ -52,7 +75,7 @@ final class FolderListingController {
     }
 
     /**
-     * Returns only the rows, while the person scrolls or types a filter. Templates see path variables too, and
+     * Returns the next rows, while the person scrolls. Templates see path variables too, and
      * {@code bucket} is the description of the bucket there.
      */
     @GetMapping("/buckets/{name}/rows")
@@ -65,16 +88,80 @@ final class FolderListingController {
             @RequestParam(required = false) @Nullable PointInTime at,
             @RequestParam(defaultValue = "") String after,
             ConsoleSession session,
+            HttpServletRequest request,
             Model model) {
         list(
                 new FolderQuery(new Folder(name, prefix, at), filter, order, deleted && at == null),
                 after,
                 session,
+                request,
                 model);
-        return after.isEmpty() ? "folder :: listing" : "folder :: rows";
+        return "folder :: rows";
     }
 
-    private void list(FolderQuery query, String after, ConsoleSession session, Model model) {
+    @GetMapping("/buckets/{bucket}/size")
+    @ResponseBody
+    Size size(
+            @PathVariable String bucket,
+            @RequestParam(defaultValue = "") String prefix,
+            @RequestParam(required = false) @Nullable PointInTime at,
+            @RequestParam(defaultValue = "") String after,
+            ConsoleSession session,
+            HttpServletRequest request) {
+        reservePage(request);
+        FolderScan scan = FolderScan.of(new Folder(bucket, prefix), after, s3.at(session, at));
+        return new Size(scan.files(), scan.bytes(), scan.next());
+    }
+
+    @GetMapping("/buckets/{bucket}/matches")
+    @ResponseBody
+    Matches matches(
+            @PathVariable String bucket,
+            @RequestParam String filter,
+            @RequestParam(defaultValue = "") String after,
+            ConsoleSession session,
+            HttpServletRequest request) {
+        reservePage(request);
+        FolderQuery query = new FolderQuery(new Folder(bucket, ""), filter, SortOrder.NAME, false);
+        return EmptyIfAccessDenied.get(() -> FolderListing.of(query, after, s3.as(session)))
+                .map(found -> new Matches(
+                        found.entries().stream().limit(MAX_MATCHES).toList(),
+                        found.searched() == null ? 0 : found.searched().files(),
+                        found.next()))
+                .orElse(new Matches(List.of(), 0, null));
+    }
+
+    /** Returns the links to the previous and the next file. */
+    @GetMapping("/buckets/{bucket}/neighbours")
+    String neighbours(
+            @PathVariable String bucket,
+            @RequestParam String key,
+            @RequestParam(defaultValue = "NAME") SortOrder order,
+            @RequestParam(required = false) @Nullable PointInTime at,
+            ConsoleSession session,
+            HttpServletRequest request,
+            Model model) {
+        reservePage(request);
+        FolderQuery query = new FolderQuery(Folder.of(bucket, key).shownAt(at), "", order, false);
+        model.addAttribute("query", query);
+        model.addAttribute(
+                "neighbours",
+                EmptyIfAccessDenied.get(() -> Neighbours.of(query, key, s3.at(session, at)))
+                        .orElse(new Neighbours(null, null)));
+        return "object :: neighbours";
+    }
+
+    private void reservePage(HttpServletRequest request) {
+        if (!memory.previews().tryReserve(request, PAGE_MEMORY_BYTES)) {
+            throw new ProblemException(HttpStatus.SERVICE_UNAVAILABLE, "The console is busy", "Try again in a moment.");
+        }
+    }
+
+    private void list(
+            FolderQuery query, String after, ConsoleSession session, HttpServletRequest request, Model model) {
+        if (query.isSearch()) {
+            reservePage(request);
+        }
         model.addAttribute("folder", query.folder());
         model.addAttribute("query", query);
         boolean fromHistory =

@@ -7,10 +7,25 @@ import java.util.Map;
 /**
  * What a page shows of a folder.
  *
- * @param filter the beginning of the names
+ * @param filter a part of the names; for deleted files, their beginning
  * @param deleted whether the page shows deleted files instead of the present ones
  */
 public record FolderQuery(Folder folder, String filter, SortOrder order, boolean deleted) {
+    /** Returns whether the page also shows matching files of the folders below. */
+    public boolean isSearch() {
+        return !filter.isEmpty() && !deleted;
+    }
+
+    /** Returns the same search for the whole bucket. */
+    public FolderQuery everywhere() {
+        return new FolderQuery(new Folder(folder.bucket(), "", folder.at()), filter, order, deleted);
+    }
+
+    /** Returns the address of the page of an object, whose arrows keep this order. */
+    public String objectPage(String key) {
+        return folder.objectPage(key) + (order == SortOrder.NAME ? "" : "&order=" + order);
+    }
+
     /** Returns the same query for another folder. */
     public FolderQuery in(String prefix) {
         return new FolderQuery(new Folder(folder.bucket(), prefix, folder.at()), "", order, deleted);

@@ -23,7 +23,16 @@ public record ListingEntry(
         String icon,
         @Nullable String marker) {
     static ListingEntry of(CommonPrefix folder) {
-        return new ListingEntry(folder.prefix(), Folder.nameOf(folder.prefix()), true, 0, null, "folder", null);
+        return ofFolder(folder.prefix());
+    }
+
+    static ListingEntry ofFolder(String prefix) {
+        return new ListingEntry(prefix, Folder.nameOf(prefix), true, 0, null, "folder", null);
+    }
+
+    /** Returns the prefix of the folder that contains this entry. */
+    public String parent() {
+        return Folder.of("", key).prefix();
     }
 
     static ListingEntry of(S3Object object) {

@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.util.UriComponentsBuilder;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
@@ -39,6 +41,8 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 /** The page of an object: preview, properties, tags, retention and versions. */
 @Controller
 final class ObjectPageController {
+    private static final int DAY_SECONDS = 86_400;
+
     private final S3ClientFactory s3;
     private final SignedInGatewayClient api;
     private final Previews previews;
@@ -57,6 +61,7 @@ final class ObjectPageController {
             @RequestParam String key,
             @RequestParam(defaultValue = "") String version,
             @RequestParam(required = false) @Nullable PointInTime at,
+            @RequestParam(defaultValue = "NAME") SortOrder order,
             ConsoleSession session,
             HttpServletRequest request,
             Model model)
@@ -69,6 +74,7 @@ final class ObjectPageController {
                 : permitted(() -> VersionEntry.list(client, bucket, key)).orElse(List.of());
         model.addAttribute("folder", folder);
         model.addAttribute("key", key);
+        model.addAttribute("order", order);
         model.addAttribute("name", Folder.nameOf(key));
         model.addAttribute("version", version);
         model.addAttribute("bucket", folder.isPast() ? bucketAccess.withoutObjectChanges() : bucketAccess);
@@ -170,6 +176,18 @@ final class ObjectPageController {
         SharedLink link = SharedLink.create(s3, session, bucket, key, version, seconds, clock.instant());
         model.addAttribute("link", link);
         return "share :: link";
+    }
+
+    /** Returns a link for a day, which the browser copies. */
+    @GetMapping("/buckets/{bucket}/object/link")
+    @ResponseBody
+    Map<String, String> link(
+            @PathVariable String bucket,
+            @RequestParam String key,
+            @RequestParam(defaultValue = "") String version,
+            ConsoleSession session) {
+        SharedLink link = SharedLink.create(s3, session, bucket, key, version, DAY_SECONDS, clock.instant());
+        return Map.of("url", link.url(), "expires", link.expires().toString());
     }
 
     /** Returns a redirect to the page of an object. */

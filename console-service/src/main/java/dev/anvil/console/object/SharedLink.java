@@ -44,7 +44,12 @@ public record SharedLink(String url, Instant expires, int codeSize, String code)
                 .build();
         String url = s3.link(session, object, Duration.ofSeconds(seconds));
         QrCode code = QrCode.encodeText(url, QrCode.Ecc.LOW);
-        return new SharedLink(url, now.plusSeconds(seconds), code.size, path(code));
+        Instant expires = now.plusSeconds(seconds);
+        if (session.credentials().sessionToken().isPresent()
+                && session.expires().isBefore(expires)) {
+            expires = session.expires();
+        }
+        return new SharedLink(url, expires, code.size, path(code));
     }
 
     private static String path(QrCode code) {

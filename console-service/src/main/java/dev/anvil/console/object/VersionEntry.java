@@ -16,6 +16,7 @@ import software.amazon.awssdk.services.s3.model.ObjectVersion;
  */
 public record VersionEntry(String id, boolean marker, boolean latest, Instant modified, long size) {
     private static final int MAX_VERSIONS = 100;
+    private static final int ID_CHARACTERS = 6;
     private static final Comparator<VersionEntry> NEWEST_FIRST = Comparator.comparing(VersionEntry::latest)
             .thenComparing(VersionEntry::modified)
             .reversed();
@@ -31,6 +32,17 @@ public record VersionEntry(String id, boolean marker, boolean latest, Instant mo
                 .filter(marker -> marker.key().equals(key))
                 .map(VersionEntry::of);
         return Stream.concat(versions, markers).sorted(NEWEST_FIRST).toList();
+    }
+
+    /** Numbers the versions from the oldest one. If the list may lack the oldest ones, the end of the id is used. */
+    public String label(List<VersionEntry> newestFirst) {
+        return "Version "
+                + (newestFirst.size() < MAX_VERSIONS
+                        ? newestFirst.stream()
+                                .skip(newestFirst.indexOf(this))
+                                .filter(each -> !each.marker)
+                                .count()
+                        : id.substring(Math.max(0, id.length() - ID_CHARACTERS)));
     }
 
     private static VersionEntry of(ObjectVersion version) {

@@ -10,6 +10,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -54,12 +55,11 @@ final class ZipController {
         this.memory = memory;
     }
 
-    /** @param key keys of objects, and prefixes of folders, which end with a slash */
+    /** The parameters {@code key} are keys and prefixes. They are not bound: Spring splits a single one at commas. */
     @PostMapping("/buckets/{bucket}/zip")
     void zip(
             @PathVariable String bucket,
             @RequestParam(defaultValue = "") String prefix,
-            @RequestParam List<String> key,
             @RequestParam(required = false) @Nullable PointInTime at,
             ConsoleSession session,
             HttpServletRequest request,
@@ -67,9 +67,10 @@ final class ZipController {
             throws IOException {
         ContentRequestCheck.refuseScripts(request);
         memory.transfers().reserve(request, BUFFER_BYTES);
+        List<String> selection = List.of(request.getParameterMap().getOrDefault("key", new String[0]));
         S3Client client = s3.at(session, at);
         Folder folder = new Folder(bucket, prefix);
-        List<String> keys = keys(client, bucket, key, request);
+        List<String> keys = keys(client, bucket, selection, request);
         response.setContentType("application/zip");
         response.setHeader(
                 HttpHeaders.CONTENT_DISPOSITION,
@@ -90,16 +91,19 @@ final class ZipController {
         zip.setLevel(Deflater.NO_COMPRESSION);
         EntryNames names = new EntryNames();
         for (String key : keys) {
-            zip.putNextEntry(new ZipEntry(names.unique(entryName(key, prefix))));
-            copy(client.getObject(request -> request.bucket(bucket).key(key)), zip);
+            ZipEntry entry = new ZipEntry(names.unique(entryName(key, prefix)));
+            copy(client.getObject(request -> request.bucket(bucket).key(key)), entry, zip);
             zip.closeEntry();
         }
         zip.close();
     }
 
-    private static void copy(ResponseInputStream<GetObjectResponse> content, OutputStream out) throws IOException {
+    private static void copy(ResponseInputStream<GetObjectResponse> content, ZipEntry entry, ZipOutputStream zip)
+            throws IOException {
         try {
-            content.transferTo(out);
+            zip.putNextEntry(
+                    entry.setLastModifiedTime(FileTime.from(content.response().lastModified())));
+            content.transferTo(zip);
         } catch (IOException | RuntimeException e) {
             // Closing the stream would read the rest of the object.
             content.abort();
@@ -113,7 +117,7 @@ final class ZipController {
         int total = 0;
         int reserved = 0;
         for (String selected : selection) {
-            Iterable<String> found = selected.endsWith("/") ? inFolder(client, bucket, selected) : List.of(selected);
+            Iterable<String> found = Folder.isPrefix(selected) ? inFolder(client, bucket, selected) : List.of(selected);
             for (String key : found) {
                 keys.add(key);
                 total += KEY_BYTES + 4 * key.length();

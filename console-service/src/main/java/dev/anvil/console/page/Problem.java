@@ -50,6 +50,9 @@ public record Problem(HttpStatus status, String title, String explanation) {
         if (INVALID_KEY.contains(code)) {
             return invalidKey();
         }
+        if (code.equals("QuotaExceeded")) {
+            return quotaExceeded(message);
+        }
         return switch (failure.statusCode()) {
             case 403 ->
                 new Problem(
@@ -60,7 +63,10 @@ public record Problem(HttpStatus status, String title, String explanation) {
                                 + (failure instanceof S3Exception ? code : message) + ")");
             case 404 -> new Problem(HttpStatus.NOT_FOUND, "Not found", sentence(message));
             case 409, 412 ->
-                new Problem(HttpStatus.CONFLICT, "This conflicts with the present state", sentence(message));
+                new Problem(
+                        HttpStatus.valueOf(failure.statusCode()),
+                        "This conflicts with the present state",
+                        sentence(message));
             case 429, 503 -> unavailable();
             default ->
                 new Problem(
@@ -78,6 +84,9 @@ public record Problem(HttpStatus status, String title, String explanation) {
                 : String.valueOf(failure.getStatus().getDescription());
         if (RefusalTrailer.isLocked(failure)) {
             return new Problem(HttpStatus.CONFLICT, "A lock prevents this", sentence(message));
+        }
+        if (RefusalTrailer.reasonOf(failure).equals("QUOTA_EXCEEDED")) {
+            return quotaExceeded(message);
         }
         return switch (failure.getStatus().getCode()) {
             case UNAUTHENTICATED -> invalidKey();
@@ -103,6 +112,10 @@ public record Problem(HttpStatus status, String title, String explanation) {
     /** The messages of the services begin with a small letter and have no period. */
     private static String sentence(String message) {
         return StringUtils.capitalize(message) + (message.endsWith(".") ? "" : ".");
+    }
+
+    private static Problem quotaExceeded(String message) {
+        return new Problem(HttpStatus.CONFLICT, "The quota is used up", sentence(message));
     }
 
     private static Problem invalidKey() {

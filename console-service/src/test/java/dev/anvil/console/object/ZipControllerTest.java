@@ -9,6 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,6 +27,8 @@ class ZipControllerTest {
     /** The signature of the directory at the end, without which no program accepts a zip file. */
     private static final String END_OF_DIRECTORY = "PK\005\006";
 
+    private static final Instant MODIFIED = Instant.parse("2024-03-04T05:06:07Z");
+
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final List<String> aborted = new ArrayList<>();
 
@@ -37,7 +40,7 @@ class ZipControllerTest {
                     ? new BrokenStream()
                     : new ByteArrayInputStream(request.key().getBytes(UTF_8));
             return new ResponseInputStream<>(
-                    GetObjectResponse.builder().build(),
+                    GetObjectResponse.builder().lastModified(MODIFIED).build(),
                     AbortableInputStream.create(content, () -> aborted.add(request.key())));
         }
 
@@ -67,6 +70,15 @@ class ZipControllerTest {
             }
         }
         assertThat(names).containsExactly("a=2026/a", "b=2026/b");
+    }
+
+    @Test
+    void filesKeepTheirTime() throws Exception {
+        ZipController.write(s3, "photos", List.of("a"), "", out);
+
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(out.toByteArray()))) {
+            assertThat(zip.getNextEntry().getLastModifiedTime().toInstant()).isEqualTo(MODIFIED);
+        }
     }
 
     @Test

@@ -21,6 +21,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 @Component
 public final class TargetBucketPreparer {
     private static final int OK = 200;
+    private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(10);
 
@@ -67,6 +68,11 @@ public final class TargetBucketPreparer {
         } catch (S3Exception e) {
             if (e.statusCode() == NOT_FOUND) {
                 return false;
+            }
+            // The response to HEAD has no error code.
+            if (e.statusCode() == FORBIDDEN) {
+                throw ServiceFailure.invalid("the other store refuses access to bucket '" + bucket
+                        + "': check the access key, its secret and its permissions");
             }
             throw e;
         }

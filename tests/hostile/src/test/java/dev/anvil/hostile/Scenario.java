@@ -243,6 +243,7 @@ enum Scenario {
             "console session.*",
             "console bucket.*",
             "console history.*",
+            "console search.*",
             "console object.BulkActionController",
             "console object.FolderListingController",
             "console object.MetadataController",

@@ -9,6 +9,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Download;
+import com.microsoft.playwright.FileChooser;
 import com.microsoft.playwright.FrameLocator;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -45,11 +46,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -108,6 +111,10 @@ class ConsoleIT {
                 1,
                 Map.of(
                         "ANVIL_CONSOLE_GRAFANA",
+                        GRAFANA,
+                        "ANVIL_EVENTS_WEBHOOKS_0_NAME",
+                        "shop",
+                        "ANVIL_EVENTS_WEBHOOKS_0_URL",
                         GRAFANA,
                         "ANVIL_TRUSTED_PROXIES",
                         "127.0.0.1",
@@ -223,9 +230,17 @@ class ConsoleIT {
         assertThat(heading(name)).isAttached();
     }
 
-    private void upload(String name, String type, byte[] content) {
+    private FileChooser chooseUpload(String kind) {
         page.locator("summary", new Page.LocatorOptions().setHasText("Upload")).click();
-        page.waitForFileChooser(() -> click("Files")).setFiles(new FilePayload(name, type, content));
+        return page.waitForFileChooser(() -> click(kind));
+    }
+
+    private static FilePayload text(String name, String content) {
+        return new FilePayload(name, "text/plain", content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void upload(String name, String type, byte[] content) {
+        chooseUpload("Files").setFiles(new FilePayload(name, type, content));
         assertThat(link(name)).isVisible();
     }
 
@@ -320,7 +335,6 @@ class ConsoleIT {
         assertThat(content().locator("h1")).hasText("Minutes");
 
         click("Share");
-        click("Create link");
         String url = page.getByLabel("The link", new Page.GetByLabelOptions().setExact(true))
                 .inputValue();
         assertThat(page.getByText("Expires on")).isVisible();
@@ -551,41 +565,191 @@ class ConsoleIT {
         assertThat(page).hasTitle("Game");
     }
 
+    /** The row of a setting, with its summary. */
+    private Locator setting(String title) {
+        return page.locator(
+                ".setting-row",
+                new Page.LocatorOptions().setHas(page.getByText(title, new Page.GetByTextOptions().setExact(true))));
+    }
+
+    private void openSetting(String title) {
+        setting(title).click();
+        assertThat(setting(title)).hasAttribute("aria-expanded", "true");
+    }
+
+    private void saveJson(String document) {
+        page.getByText("Edit as JSON").click();
+        json().fill(document);
+        click("Save JSON");
+    }
+
     @Test
     void bucketSettingsAreFormsAndJson() {
         signIn();
         createBucket("configured");
         link("Settings").click();
+
+        assertThat(setting("Versioning")).containsText("On");
+        openSetting("Versioning");
         page.getByLabel("Suspended").check();
         click("Save");
-        assertThat(json()).hasValue(Pattern.compile("\"Suspended\""));
+        assertThat(setting("Versioning")).containsText("Suspended");
 
-        link("Lifecycle").click();
+        openSetting("Lifecycle");
         page.getByLabel("Keys that begin with").fill("logs/");
         page.getByLabel("Delete objects").fill("30");
         click("Add rule");
         assertThat(page.getByText("Delete after 30 days.")).isVisible();
-        json().fill(json().inputValue().replace("30", "7"));
-        click("Save JSON");
+        saveJson(json().inputValue().replace("30", "7"));
         assertThat(page.getByText("Delete after 7 days.")).isVisible();
         click("Remove the rule");
-        assertThat(json()).hasValue("");
+        assertThat(setting("Lifecycle")).containsText("Off");
 
-        link("Tags").click();
+        openSetting("Tags");
         page.getByLabel("Tags").fill("team=research\nstage=production");
         click("Save");
-        assertThat(json()).hasValue(Pattern.compile("\"production\""));
-        json().fill("{\"TagSet\": ");
-        click("Save JSON");
+        assertThat(setting("Tags")).containsText("stage=production");
+        saveJson("{\"TagSet\": ");
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("This is not valid JSON");
 
-        link("Policy").click();
+        openSetting("Policy");
         click("Anyone may read the objects");
+        clickInDialog("Make public");
         assertThat(json()).hasValue(Pattern.compile("arn:aws:s3:::configured/\\*"));
-        for (String setting : List.of("Versioning", "Object lock", "Encryption", "Public access", "CORS")) {
-            link(setting).click();
-            assertThat(heading(setting)).isVisible();
+        openSetting("Public access");
+        click("Make private");
+        click("Let anyone list and read the objects");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Make configured public?");
+        assertThat(setting("Public access")).containsText("Private");
+        clickInDialog("Make public");
+        assertThat(setting("Public access")).containsText("no access key is needed");
+    }
+
+    @Test
+    void websitesEventsAndAccessLogsAreSwitchedOnAndOff() {
+        createPlainBucket("served").post("/buckets", "name", "served-logs");
+        page.navigate("/buckets/served/settings/website");
+        click("Switch on");
+        assertThat(setting("Website")).containsText("On, with index.html");
+        click("Switch off");
+        assertThat(setting("Website")).containsText("Off");
+
+        openSetting("Access logs");
+        page.getByLabel("Bucket for the logs").fill("served-logs");
+        click("Switch on");
+        assertThat(setting("Access logs")).containsText("Stored in served-logs/served/");
+        click("Switch off");
+        assertThat(setting("Access logs")).containsText("Off");
+
+        openSetting("Events");
+        page.getByLabel("Name of the webhook").fill("shop");
+        page.getByLabel("Keys that end with").fill(".json");
+        click("Add rule");
+        assertThat(page.locator(".rules")).containsText("suffix .json");
+        click("Remove the rule");
+        assertThat(setting("Events")).containsText("Off");
+    }
+
+    private String stored(String bucket, String key) {
+        return page.request()
+                .get(store.console() + "/buckets/" + bucket + "/content?key=" + key)
+                .text();
+    }
+
+    @Test
+    void filesAreReplacedOnlyAfterAQuestion() {
+        SampleData data = createPlainBucket("asked", "a.txt");
+
+        chooseUpload("Files").setFiles(new FilePayload[] {text("a.txt", "new"), text("b.txt", "new")});
+        clickInDialog("Skip");
+        assertNames("a.txt", "b.txt");
+        assertThat(page.locator("#usage")).containsText("2 objects");
+        assertThat(stored("asked", "a.txt")).isEqualTo("a.txt");
+
+        click("Menu of b.txt");
+        click("Rename");
+        page.getByLabel("New name").fill("a.txt");
+        clickInDialog("Rename");
+        assertThat(page.getByText("exists already in asked")).isVisible();
+        assertThat(stored("asked", "a.txt")).isEqualTo("a.txt");
+        clickInDialog("Replace");
+        assertNames("a.txt");
+
+        chooseUpload("Files").setFiles(text("a.txt", "newest"));
+        page.waitForResponse("**/uploads/whole?*", () -> clickInDialog("Replace"));
+        assertThat(stored("asked", "a.txt")).isEqualTo("newest");
+
+        // The file appears between the check and the upload.
+        page.route("**/uploads/existing", route -> route.fulfill(new Route.FulfillOptions().setBody("[]")));
+        data.put("asked", "c.txt", "text/plain", "of a colleague");
+        chooseUpload("Files").setFiles(text("c.txt", "mine"));
+        assertThat(page.getByText("A file with this name exists already.")).isVisible();
+        assertThat(stored("asked", "c.txt")).isEqualTo("of a colleague");
+    }
+
+    @Test
+    void reloadDuringTheUploadOfAFolderReportsTheMissingFiles() throws IOException {
+        Path trip = Files.createDirectory(folder.resolve("trip"));
+        for (String name : List.of("a", "b", "late-1", "late-2", "late-3")) {
+            Files.writeString(trip.resolve(name), name);
         }
+        createPlainBucket("reloaded");
+        Pattern late = Pattern.compile("uploads/whole.*late");
+        page.route(late, Route::abort);
+        page.waitForFileChooser(() -> click("Upload a folder")).setFiles(trip);
+        assertThat(page.locator(".transfers")).containsText("2 done");
+        assertThat(heading("This bucket is empty")).hasCount(0);
+
+        page.onDialog(Dialog::accept);
+        page.reload();
+        page.unroute(late);
+        assertThat(page.getByText("3 of 5 files are missing")).isVisible();
+        page.waitForFileChooser(() -> click("Choose the folder again")).setFiles(trip);
+
+        assertThat(page.getByText("Uploaded 3 files")).isVisible();
+        assertThat(page.locator(".folder-table")).containsText("5 files");
+        page.reload();
+        assertThat(page.evaluate("localStorage.getItem('anvil.batches')")).isNull();
+    }
+
+    /** The file is larger than what the server reads of a refused request by itself. */
+    @Test
+    void fullQuotaIsNamed() {
+        createPlainBucket("limited").post("/buckets/limited/settings/quota", "size", "1KiB");
+
+        chooseUpload("Files").setFiles(new FilePayload("large.bin", "", new byte[4 << 20]));
+
+        assertThat(page.locator(".transfers")).containsText("The quota is used up");
+    }
+
+    @Test
+    void filesAreFoundShownAsThumbnailsAndLinked() throws IOException {
+        SampleData data = createPlainBucket("gallery", "2026/summer/notes.txt");
+        data.put("gallery", "2026/summer/Lake.jpg", "image/jpeg", SampleData.photo(0));
+        context.grantPermissions(List.of("clipboard-read", "clipboard-write"));
+
+        page.getByLabel("Search by name").fill("lake");
+        assertNames("Lake.jpg");
+        assertThat(page.getByText("Searched all 2 files of this bucket")).isVisible();
+        assertThat(page.locator(".thumb img")).hasAttribute("src", Pattern.compile("^data:image/"));
+        click("Copy a link to Lake.jpg");
+        assertThat(page.getByText("Copied a link")).isVisible();
+        assertThat(page.request()
+                        .get(String.valueOf(page.evaluate("navigator.clipboard.readText()")))
+                        .body())
+                .isEqualTo(SampleData.photo(0));
+
+        link("Lake.jpg").click();
+        assertThat(link("Next file")).isVisible();
+        page.keyboard().press("ArrowRight");
+        assertThat(heading("notes.txt")).isAttached();
+        assertThat(link("Previous file")).isVisible();
+        page.waitForLoadState();
+        page.keyboard().press("Control+k");
+        page.getByRole(AriaRole.COMBOBOX).fill("summ");
+        assertThat(page.getByRole(AriaRole.OPTION).first()).containsText("gallery/2026/");
+        page.keyboard().press("Enter");
+        assertNames("Lake.jpg", "notes.txt");
     }
 
     @Test
@@ -799,20 +963,19 @@ class ConsoleIT {
     void comparesRestoresAndDeletesVersions() {
         signIn();
         createBucket("drafts");
-        for (String content : List.of("title\nfirst draft\n", "title\nsecond draft\n")) {
-            page.navigate("/buckets/drafts");
-            upload("plan.txt", content);
-            assertThat(page.getByText("Uploaded 1 file")).isVisible();
-        }
+        SampleData data = new SampleData(page, store.console());
+        data.put("drafts", "plan.txt", "text/plain", "title\nfirst draft\n");
+        data.put("drafts", "plan.txt", "text/plain", "title\nsecond draft\n");
+        page.reload();
         link("plan.txt").click();
         assertThat(content().locator("pre")).containsText("second draft");
-        link("Show what this version changed").click();
+        link("Changes of this version").click();
         assertThat(content().locator(".diff-removed")).hasText("first draft");
         assertThat(content().locator(".diff-added")).hasText("second draft");
 
         click("Restore the earlier version");
         assertThat(content().locator("pre")).containsText("first draft");
-        assertThat(page.locator(".timeline li")).hasCount(3);
+        assertThat(page.locator(".timeline li")).containsText(new String[] {"Version 3", "Version 2", "Version 1"});
         page.getByLabel("Delete this version").last().click();
         click("Delete");
         assertThat(page.locator(".timeline li")).hasCount(2);
@@ -896,7 +1059,8 @@ class ConsoleIT {
 
     /** Only buttons that read or copy something are left. */
     private void assertNoChanges() {
-        Locator changes = page.locator("main summary, main button:not([data-copy], [data-act=download],"
+        Locator changes = page.locator("main summary:not(.as-json *), main button:not([data-copy], [data-act=download],"
+                + " [data-link], [data-act=link], [data-act=path], [data-menu], [data-view], [data-whole],"
                 + " [data-dialog=share], [data-dialog=choose-time], dialog *)");
         assertThat(changes.evaluateAll("buttons => buttons.map(button => button.outerHTML)"))
                 .as("buttons on %s", page.url())
@@ -918,7 +1082,7 @@ class ConsoleIT {
         page.keyboard().press("Delete");
         assertThat(link("b.txt")).hasCount(0);
         // It is hidden while files are selected.
-        Locator filter = page.getByLabel("Filter by the beginning of the name");
+        Locator filter = page.getByLabel("Search by name");
         assertThat(filter).isVisible();
         page.keyboard().press("/");
         assertThat(filter).isFocused();
@@ -935,25 +1099,37 @@ class ConsoleIT {
         click("Create bucket");
         page.getByRole(AriaRole.DIALOG).getByLabel("Name").fill("unversioned");
         page.getByRole(AriaRole.DIALOG).getByText("Create bucket").last().click();
-        assertThat(page.getByText("The bucket unversioned exists already")).isVisible();
+        assertThat(page.getByRole(AriaRole.DIALOG).getByRole(AriaRole.ALERT))
+                .containsText("The bucket unversioned exists already");
         page.navigate("/buckets/unversioned/settings/versioning");
         assertThat(json()).hasValue("");
     }
 
     /** A page of the folder has 100 files. */
     @Test
-    void selectAllSelectsTheWholeFolder() {
+    void selectAllSelectsTheWholeFolder() throws IOException {
         signIn();
         createBucket("many-files");
         SampleData data = new SampleData(page, store.console());
-        for (int number = 0; number < 230; number++) {
+        for (int number = 0; number < 130; number++) {
             data.put("many-files", "file-" + number, "", new byte[1]);
         }
+        page.setViewportSize(390, 800);
         page.navigate("/buckets/many-files");
+        assertThat(Objects.requireNonNull(page.getByLabel("Menu of file-0").boundingBox()).x)
+                .as("the columns fill the table of a phone")
+                .isGreaterThan(300);
+
         page.getByLabel("Select all").check();
-        assertThat(page.locator(".selection-count").last()).hasText("230 selected");
+        assertThat(page.locator(".selection-count")).hasText("100 selected");
+        click("Select all 130 files");
+        try (ZipFile zip =
+                new ZipFile(page.waitForDownload(() -> click("Download")).path().toFile())) {
+            assertThat(zip.size()).isEqualTo(130);
+        }
         click("Delete");
-        assertThat(heading("This folder is empty")).isVisible();
+        clickInDialog("Delete");
+        assertThat(heading("This bucket is empty")).isVisible();
     }
 
     @Test
@@ -1110,6 +1286,9 @@ class ConsoleIT {
         dialog.getByLabel("Bucket").first().fill("originals");
         dialog.getByLabel("Address of the other store").fill(store.value("ANVIL_S3_ENDPOINT") + "/copies");
         dialog.getByLabel("Access key").fill(store.value("AWS_ACCESS_KEY_ID"));
+        dialog.getByLabel("Secret key").fill("wrong");
+        clickInDialog("Replicate");
+        assertThat(dialog.getByRole(AriaRole.ALERT)).containsText("check the access key");
         dialog.getByLabel("Secret key").fill(store.value("AWS_SECRET_ACCESS_KEY"));
         dialog.getByText("Replicate").last().click();
         assertThat(page.getByText("up to date")).isVisible();

@@ -28,6 +28,20 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
             page("objects-delete", BUCKET, select("2026").andThen(click("Delete"))),
             page("objects-deleted", BUCKET + "?deleted=true"),
             page("objects-not-found", BUCKET + "?filter=zebra"),
+            page("objects-search", BUCKET + "?filter=report"),
+            page("objects-menu", BUCKET, click("Menu of customers.csv")),
+            page(
+                    "objects-grid",
+                    "/buckets/photos",
+                    click("Show as a grid")
+                            .andThen(awaited(".thumb img"))
+                            .andThen(page -> page.evaluate("localStorage.removeItem('anvil.view')"))),
+            page("palette", BUCKET, page -> {
+                page.keyboard().press("Control+k");
+                page.getByRole(AriaRole.COMBOBOX).fill("re");
+                assertThat(page.getByText("Searched all")).isVisible();
+            }),
+            page("keys", BUCKET, page -> page.keyboard().press("?")),
             page("objects-empty", "/buckets/" + SampleData.EMPTY_BUCKET),
             page("file-markdown", FILE + "README.md"),
             page("file-image", FILE + "headquarters.jpg"),
@@ -35,7 +49,7 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
             page("file-other", FILE + "sales.xlsx"),
             page("file-deleted", FILE + "old.txt"),
             page("file-lock", "/buckets/" + SampleData.LOCKED_BUCKET + "/object?key=lease.txt"),
-            page("file-share", FILE + "README.md", click("Share").andThen(click("Create link"))),
+            page("file-share", FILE + "README.md", click("Share").andThen(awaited(".qr"))),
             page("file-metadata", FILE + "README.md", click("Edit the metadata")),
             page("file-rename", FILE + "README.md", page -> {
                 page.getByLabel("More actions").click();
@@ -44,9 +58,7 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
             page(
                     "file-compare",
                     FILE + "README.md",
-                    page -> page.getByLabel("Show what this version changed")
-                            .first()
-                            .click()),
+                    page -> page.getByLabel("Changes of this version").first().click()),
             page("past", SITE + "?at=before-relaunch"),
             page("past-slider", SITE, page -> {
                 page.getByRole(AriaRole.SLIDER).press("ArrowLeft");
@@ -65,6 +77,7 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
             page("branch", BRANCH),
             page("branch-changes", BRANCH + "/merge"),
             page("branch-merge", BRANCH + "/merge", click("Merge")),
+            page("settings", BUCKET + "/settings"),
             page("settings-history", SITE + "/settings/history"),
             page("settings-versioning", BUCKET + "/settings/versioning"),
             page("settings-lifecycle", BUCKET + "/settings/lifecycle"),
@@ -73,8 +86,12 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
             page("settings-public-access", BUCKET + "/settings/public-access"),
             page("settings-policy", BUCKET + "/settings/policy"),
             page("settings-cors", BUCKET + "/settings/cors"),
+            page("settings-website", BUCKET + "/settings/website"),
+            page("settings-events", BUCKET + "/settings/events"),
+            page("settings-access-logs", BUCKET + "/settings/access-logs"),
+            page("settings-replication", BUCKET + "/settings/replication"),
             page("settings-tags", BUCKET + "/settings/tags"),
-            page("settings-quota", "/admin" + BUCKET + "/quota"),
+            page("settings-quota", BUCKET + "/settings/quota"),
             page("users", "/access/users"),
             page("user-create", "/access/users", click("Create user").andThen(grant())),
             page("user", "/access/users/ada"),
@@ -131,6 +148,10 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
             page.getByRole(AriaRole.DIALOG).getByLabel("Bucket").fill(SampleData.BUCKET);
             assertThat(page.getByLabel("The resulting policy")).containsText("2026");
         };
+    }
+
+    private static Consumer<Page> awaited(String selector) {
+        return page -> assertThat(page.locator(selector).first()).isVisible();
     }
 
     private static Consumer<Page> select(String entry) {

@@ -79,14 +79,16 @@ final class SampleData {
         put(BUCKET, "README.md", "text/markdown", README.formatted("planned"));
         put(BUCKET, "README.md", "text/markdown", README.formatted("draft"));
         put(BUCKET, "customers.csv", "text/csv", "name,city\n" + "Ada,Zurich\n".repeat(20));
-        put(BUCKET, "headquarters.jpg", "image/jpeg", photo());
+        put(BUCKET, "headquarters.jpg", "image/jpeg", photo(0));
         put(BUCKET, "annual-report-draft.pdf", "application/pdf", new byte[3_412_000]);
         put(BUCKET, "factory-tour.mp4", "video/mp4", new byte[14_800_000]);
         put(BUCKET, "sales.xlsx", "", new byte[925_000]);
         put(BUCKET, "old.txt", "text/plain", "old");
         delete(BUCKET, List.of("old.txt"));
         put(LOCKED_BUCKET, "lease.txt", "text/plain", "signed");
-        put("photos", "headquarters.jpg", "image/jpeg", photo());
+        for (int number = 0; number < 8; number++) {
+            put("photos", "alps-" + (number + 1) + ".jpg", "image/jpeg", photo(number));
+        }
         put("website", "index.html", "text/html", "<h1>Hello</h1>");
         post("/buckets/website/public", "open", "true");
         post("/buckets/" + BUCKET + "/object/tags?key=README.md", "tags", "stage=draft\nteam=finance");
@@ -217,15 +219,17 @@ final class SampleData {
         return text;
     }
 
-    private static byte[] photo() throws IOException {
+    /** Mountains, which differ with the number. */
+    static byte[] photo(int number) throws IOException {
         BufferedImage image = new BufferedImage(900, 600, BufferedImage.TYPE_INT_RGB);
         Graphics2D drawing = image.createGraphics();
-        drawing.setPaint(new GradientPaint(0, 0, new Color(0x2B5EA7), 0, 600, new Color(0x9DB9E8)));
+        drawing.setPaint(new GradientPaint(
+                0, 0, new Color(0x2B5EA7), 0, 600, Color.getHSBColor(0.6f + number * 0.07f, 0.35f, 0.92f)));
         drawing.fillRect(0, 0, 900, 600);
         drawing.setPaint(new Color(0x2A3C50));
-        drawing.fillPolygon(new int[] {0, 320, 640}, new int[] {600, 260, 600}, 3);
+        drawing.fillPolygon(new int[] {0, 320 - 30 * number, 640}, new int[] {600, 260, 600}, 3);
         drawing.setPaint(new Color(0x1E2B3A));
-        drawing.fillPolygon(new int[] {380, 660, 900}, new int[] {600, 320, 600}, 3);
+        drawing.fillPolygon(new int[] {380, 660, 900}, new int[] {600, 320 - 20 * number, 600}, 3);
         drawing.dispose();
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         ImageIO.write(image, "jpg", file);

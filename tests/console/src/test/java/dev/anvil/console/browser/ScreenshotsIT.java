@@ -5,6 +5,7 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.LoadState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -81,6 +82,8 @@ class ScreenshotsIT {
                 .findFirst()
                 .orElseThrow()
                 .open(page);
+        // Thumbnails and the sizes of folders follow the page.
+        page.waitForLoadState(LoadState.NETWORKIDLE);
         page.screenshot(new Page.ScreenshotOptions().setPath(DOCUMENTATION.resolve(file)));
     }
 
@@ -100,6 +103,7 @@ class ScreenshotsIT {
 
     private static void capture(ConsolePage shown, Page page, ColorScheme theme, boolean phone) {
         shown.open(page);
+        page.waitForLoadState(LoadState.NETWORKIDLE);
         String file =
                 shown.name() + (phone ? "-phone-" : "-desktop-") + theme.name().toLowerCase(Locale.ROOT) + ".png";
         page.screenshot(new Page.ScreenshotOptions().setPath(ALL_PAGES.resolve(file)));

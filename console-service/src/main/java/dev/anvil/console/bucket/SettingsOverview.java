@@ -1,0 +1,123 @@
+package dev.anvil.console.bucket;
+
+import static dev.anvil.console.bucket.SettingSummaries.OFF;
+
+import dev.anvil.client.AdminServiceClient;
+import dev.anvil.client.AppAdminRole;
+import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.ReplicationInfo;
+import dev.anvil.client.history.BucketHistory;
+import dev.anvil.console.page.TemplateFormat;
+import dev.anvil.console.peer.EmptyIfAccessDenied;
+import dev.anvil.console.peer.S3ClientFactory;
+import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.session.ConsoleSession;
+import dev.anvil.model.Quota;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.springframework.stereotype.Component;
+import org.springframework.ui.Model;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/** All settings of a bucket with a summary each. The controller of the open one adds its form. */
+@Component
+public final class SettingsOverview {
+
+    private static final String HIDDEN = "You may not see this setting";
+    private static final TemplateFormat FORMAT = new TemplateFormat();
+
+    private final S3ClientFactory s3;
+    private final SignedInGatewayClient api;
+
+    SettingsOverview(S3ClientFactory s3, SignedInGatewayClient api) {
+        this.s3 = s3;
+        this.api = api;
+    }
+
+    public record SettingRow(String path, String title, String icon, String summary) {
+
+        /** Returns whether the setting has an effect. */
+        public boolean isOn() {
+            return !summary.equals(OFF) && !summary.equals(HIDDEN);
+        }
+    }
+
+    /** Sets {@code sections}, {@code access}, {@code history} and {@code replication}. */
+    public void add(String bucket, ConsoleSession session, Model model) {
+        BucketUsageAndPermissions access = api.buckets(session).describe(bucket, "");
+        Optional<BucketHistory> history = api.historyOf(session, bucket, access);
+        S3Client client = s3.as(session);
+        BiFunction<BucketSettingDocument, String, SettingRow> row = (setting, icon) -> new SettingRow(
+                setting.path(),
+                setting.title(),
+                icon,
+                EmptyIfAccessDenied.get(
+                                () -> SettingSummaries.of(setting, setting.read(client, bucket), access.isPublic()))
+                        .orElse(HIDDEN));
+        List<SettingRow> protection = new ArrayList<>(List.of(
+                new SettingRow(
+                        "history",
+                        "History",
+                        "history",
+                        history.map(SettingsOverview::summary).orElse(HIDDEN)),
+                row.apply(BucketSettingDocument.VERSIONING, "copy"),
+                row.apply(BucketSettingDocument.LOCK, "lock"),
+                row.apply(BucketSettingDocument.ENCRYPTION, "key")));
+        List<SettingRow> management = new ArrayList<>(List.of(
+                row.apply(BucketSettingDocument.LIFECYCLE, "clock"),
+                row.apply(BucketSettingDocument.EVENTS, "activity"),
+                row.apply(BucketSettingDocument.ACCESS_LOGS, "audit"),
+                row.apply(BucketSettingDocument.TAGS, "tag")));
+        if (api.role(session) != AppAdminRole.NONE) {
+            AdminServiceClient administration = api.administration(session);
+            Optional<ReplicationInfo> replication = administration.replications().stream()
+                    .filter(each -> each.bucket().equals(bucket))
+                    .findAny();
+            model.addAttribute("replication", replication.orElse(null));
+            protection.add(new SettingRow(
+                    "replication",
+                    "Replication",
+                    "server",
+                    replication
+                            .map(each -> "To " + each.target() + ": " + each.state())
+                            .orElse(OFF)));
+            management.add(new SettingRow(
+                    "quota",
+                    "Quota",
+                    "drive",
+                    summary(administration.bucket(bucket).quota())));
+        }
+        Map<String, List<SettingRow>> sections = new LinkedHashMap<>();
+        sections.put("Protection", protection);
+        sections.put(
+                "Sharing",
+                List.of(
+                        row.apply(BucketSettingDocument.PUBLIC_ACCESS, "globe"),
+                        row.apply(BucketSettingDocument.POLICY, "shield"),
+                        row.apply(BucketSettingDocument.CORS, "link"),
+                        row.apply(BucketSettingDocument.WEBSITE, "text")));
+        sections.put("Management", management);
+        model.addAttribute("sections", sections);
+        model.addAttribute("access", access);
+        model.addAttribute("history", history.orElse(null));
+    }
+
+    private static String summary(BucketHistory history) {
+        return history.isOn() ? "Changes can be undone for " + FORMAT.exactDuration(history.retention()) : OFF;
+    }
+
+    private static String summary(Quota quota) {
+        List<String> limits = new ArrayList<>();
+        if (quota.bytes() != null) {
+            limits.add(FORMAT.bytes(quota.bytes()));
+        }
+        if (quota.objects() != null) {
+            limits.add(FORMAT.count(quota.objects(), "object", "objects"));
+        }
+        return limits.isEmpty() ? OFF : "At most " + String.join(" and ", limits);
+    }
+}

@@ -1,0 +1,167 @@
+package dev.anvil.console.object;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+class FolderSearchTest {
+
+    private final NavigableSet<String> keys = new TreeSet<>();
+    private int requests;
+
+    /** Objects have two bytes. A token is the position of the next entry. */
+    private final S3Client s3 = new S3Client() {
+        @Override
+        public ListObjectsV2Response listObjectsV2(ListObjectsV2Request request) {
+            requests++;
+            List<String> entries = keys.tailSet(Objects.requireNonNullElse(request.startAfter(), ""), false).stream()
+                    .filter(key -> key.startsWith(request.prefix()))
+                    .map(key -> isRolledUp(key, request)
+                            ? key.substring(0, key.indexOf('/', request.prefix().length()) + 1)
+                            : key)
+                    .distinct()
+                    .toList();
+            int start = request.continuationToken() == null ? 0 : Integer.parseInt(request.continuationToken());
+            int end = Math.min(entries.size(), start + request.maxKeys());
+            List<String> page = entries.subList(start, end);
+            return ListObjectsV2Response.builder()
+                    .commonPrefixes(page.stream()
+                            .filter(key -> isRolledUp(key, request))
+                            .map(key -> CommonPrefix.builder().prefix(key).build())
+                            .toList())
+                    .contents(page.stream()
+                            .filter(key -> !isRolledUp(key, request))
+                            .map(key -> S3Object.builder()
+                                    .key(key)
+                                    .size(2L)
+                                    .lastModified(Instant.EPOCH)
+                                    .build())
+                            .toList())
+                    .nextContinuationToken(end < entries.size() ? Integer.toString(end) : null)
+                    .build();
+        }
+
+        private static boolean isRolledUp(String key, ListObjectsV2Request request) {
+            return request.delimiter() != null
+                    && key.indexOf('/', request.prefix().length()) >= 0;
+        }
+
+        @Override
+        public String serviceName() {
+            return "s3";
+        }
+
+        @Override
+        public void close() {}
+    };
+
+    private static FolderQuery query(String prefix, String text, SortOrder order) {
+        return new FolderQuery(new Folder("bucket", prefix), text, order, false);
+    }
+
+    private void addNumbered(String format, int count) {
+        IntStream.range(0, count).mapToObj(format::formatted).forEach(keys::add);
+    }
+
+    private List<String> search(String prefix, String text) {
+        List<String> found = new ArrayList<>();
+        for (String after = ""; after != null; ) {
+            int before = requests;
+            FolderListing part = FolderListing.of(query(prefix, text, SortOrder.NAME), after, s3);
+            assertThat(requests - before).isLessThanOrEqualTo(2);
+            part.entries().forEach(entry -> found.add(entry.key()));
+            after = part.next();
+        }
+        return found;
+    }
+
+    @Test
+    void findsAnyPartOfANameInAnyCaseOnce() {
+        keys.addAll(List.of(
+                "Report.pdf",
+                "a/old report.txt",
+                "a/reports/x",
+                "a/reports/y",
+                "other",
+                "report.md",
+                "reports/",
+                "reports/report 1"));
+
+        assertThat(search("", "report"))
+                .containsExactly(
+                        "reports/", "report.md", "Report.pdf", "a/old report.txt", "a/reports/", "reports/report 1");
+        assertThat(search("a/", "PORT")).containsExactly("a/old report.txt", "a/reports/");
+        assertThat(search("", "ts/x")).containsExactly("a/reports/x");
+    }
+
+    @Test
+    void continuesPageByPageAndSaysHowFarItHasCome() {
+        addNumbered("a/my logs/%04d", 2_500);
+        keys.add("z/last.log");
+
+        FolderListing first = FolderListing.of(query("", "log", SortOrder.NAME), "", s3);
+
+        assertThat(first.searched()).isEqualTo(new SearchPosition(1_000, "1000", "a/my logs/0999"));
+        assertThat(search("", "log")).containsExactly("a/my logs/", "z/last.log");
+    }
+
+    @Test
+    void namesThatBeginWithTheTextAreFoundAtOnceInALargeFolder() {
+        addNumbered("%04d", 2_500);
+
+        assertThat(FolderListing.of(query("", "2499", SortOrder.NAME), "", s3).entries())
+                .extracting(ListingEntry::key)
+                .containsExactly("2499");
+        assertThat(search("", "24"))
+                .doesNotHaveDuplicates()
+                .containsExactlyInAnyOrderElementsOf(
+                        keys.stream().filter(key -> key.contains("24")).toList());
+    }
+
+    @Test
+    void sizeOfAFolderIsAddedUpPageByPage() {
+        addNumbered("a/b/%04d", 1_200);
+        keys.addAll(List.of("a/c/", "b"));
+
+        FolderScan first = FolderScan.of(new Folder("bucket", "a/"), "", s3);
+        FolderScan second = FolderScan.of(new Folder("bucket", "a/"), String.valueOf(first.next()), s3);
+
+        assertThat(first.bytes()).isEqualTo(2_000);
+        assertThat(second.files()).isEqualTo(200);
+        assertThat(second.next()).isNull();
+    }
+
+    @Test
+    void neighboursAreFilesOfTheSameFolderInItsOrder() {
+        keys.addAll(List.of("f/", "f/a", "f/b", "f/b/inside", "f/c", "g"));
+
+        assertThat(Neighbours.of(query("f/", "", SortOrder.NAME), "f/a", s3)).isEqualTo(new Neighbours(null, "f/b"));
+        assertThat(Neighbours.of(query("f/", "", SortOrder.NAME), "f/c", s3)).isEqualTo(new Neighbours("f/b", null));
+        assertThat(Neighbours.of(query("f/", "", SortOrder.NAME_REVERSED), "f/b", s3))
+                .isEqualTo(new Neighbours("f/c", "f/a"));
+    }
+
+    @Test
+    void neighboursInALargeFolderCostFewRequests() {
+        addNumbered("%04d", 9_000);
+        FolderQuery query = query("", "", SortOrder.NAME);
+
+        assertThat(Neighbours.of(query, "0999", s3)).isEqualTo(new Neighbours("0998", "1000"));
+        assertThat(Neighbours.of(query, "1000", s3)).isEqualTo(new Neighbours("0999", "1001"));
+        requests = 0;
+        assertThat(Neighbours.of(query, "8000", s3)).isEqualTo(new Neighbours(null, "8001"));
+        assertThat(requests).isEqualTo(6);
+    }
+}
