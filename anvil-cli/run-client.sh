@@ -2,7 +2,7 @@
 # Runs a client command. Included by the script anvil of the repository and by that of releases.
 
 # exec_client JAVA OPTIONS_FILE JAR CACHE_FOLDER ARGUMENT...
-# With an AOT cache of the JVM a command needs a fraction of the time. The first command creates it in the background. A cache
+# With an AOT cache of the JVM a command starts faster. The first command creates it in the background. A cache
 # is only valid for the same JVM and jars, so the caller chooses another folder or deletes this one if they change.
 exec_client() {
     java=$1 options=$2 jar=$3 aot=$4
@@ -25,8 +25,8 @@ train_client() {
     flock -n 9 && [ ! -e "$aot/client.aot" ] || exit 0
     rm -rf "$aot/new"
     mkdir "$aot/new"
-    if nice "$java" "@$options" -XX:AOTCacheOutput="$aot/new/client.aot" -cp "$jar" dev.anvil.cli.ClientTrainingRun "$aot/new/data" \
-        >"$aot/training-run.log" 2>&1; then
+    if nice "$java" "@$options" -XX:AOTCacheOutput="$aot/new/client.aot" \
+        -cp "$jar" dev.anvil.cli.ClientTrainingRun "$aot/new/data" >"$aot/training-run.log" 2>&1; then
         mv "$aot/new/client.aot" "$aot/"
     elif [ $? -lt 128 ]; then
         # Only a run that a signal has ended is repeated.

@@ -2,6 +2,7 @@ package dev.anvil.cli;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.rpc.TrainingServer;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  */
 final class ClientTrainingRun {
     private static final List<String> COMMANDS = List.of(
+            "status",
             "ls",
             "ls bucket",
             "ls --versions bucket --json",
@@ -45,12 +47,20 @@ final class ClientTrainingRun {
     static boolean run(Path folder) throws IOException {
         Files.createDirectories(folder);
         boolean succeeded = execute("help") && execute("version");
-        try (TrainingServer server = new TrainingServer()) {
+        DataFolder data = new DataFolder(folder);
+        Files.writeString(data.pid(), "");
+        try (TrainingServer server = new TrainingServer();
+                InstanceLock _ = InstanceLock.acquire(data).orElseThrow()) {
             new EnvFile(Map.of(
-                            InstanceVariableNames.ENDPOINT, server.endpoint(),
-                            InstanceVariableNames.ACCESS_KEY_ID, "training",
-                            InstanceVariableNames.SECRET_ACCESS_KEY, "training"))
-                    .write(new DataFolder(folder).env());
+                            InstanceVariableNames.ENDPOINT,
+                            server.endpoint(),
+                            InstanceVariableNames.MANAGEMENT,
+                            server.endpoint(),
+                            InstanceVariableNames.ACCESS_KEY_ID,
+                            "training",
+                            InstanceVariableNames.SECRET_ACCESS_KEY,
+                            "training"))
+                    .write(data.env());
             for (String command : COMMANDS) {
                 succeeded &= execute(Stream.concat(
                                 Stream.of(command.split(" "))

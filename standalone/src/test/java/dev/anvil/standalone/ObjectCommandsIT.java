@@ -253,6 +253,12 @@ class ObjectCommandsIT {
         assertThat(folder.resolve("second")).hasContent("second");
         assertThat(anvil("rm " + object + " --version-id " + second)).contains("1 version removed");
         assertThat(refused("rm " + object + " --version-id " + second)).contains("has no version " + second);
+
+        s3.putBucketPolicy(put -> put.bucket("cli-versions").policy("""
+                {"Statement": {"Effect": "Deny", "Principal": "*", "Action": "s3:ListBucketVersions",
+                  "Resource": "arn:aws:s3:::cli-versions"}}"""));
+        anvil("ls cli-versions");
+        assertThat(refused("ls --versions cli-versions")).contains("s3:ListBucketVersions");
     }
 
     private static String download(String output) throws IOException {

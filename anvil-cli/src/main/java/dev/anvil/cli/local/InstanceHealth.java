@@ -3,10 +3,10 @@ package dev.anvil.cli.local;
 import com.google.gson.JsonObject;
 import dev.anvil.client.Json;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,9 +44,7 @@ record InstanceHealth(
         if (url.isEmpty()) {
             return parse("", "");
         }
-        try (HttpClient http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
-            return parse(get(http, url + "/actuator/health"), get(http, url + "/actuator/prometheus"));
-        }
+        return parse(get(url + "/actuator/health"), get(url + "/actuator/prometheus"));
     }
 
     static InstanceHealth parse(String health, String metrics) {
@@ -97,15 +95,20 @@ record InstanceHealth(
         return object.get(name) instanceof JsonObject found ? found : new JsonObject();
     }
 
-    private static String get(HttpClient http, String url) {
+    /** Does not use HttpClient, whose start takes longer than the rest of the command. */
+    private static String get(String url) {
         try {
-            HttpRequest request =
-                    HttpRequest.newBuilder(URI.create(url)).timeout(TIMEOUT).build();
-            return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+            HttpURLConnection http = (HttpURLConnection) URI.create(url).toURL().openConnection();
+            http.setConnectTimeout((int) TIMEOUT.toMillis());
+            http.setReadTimeout((int) TIMEOUT.toMillis());
+            http.setRequestProperty("Accept", "*/*");
+            // An instance that is not healthy answers with 503 and the reasons.
+            try (InputStream body = http.getResponseCode() < HttpURLConnection.HTTP_BAD_REQUEST
+                    ? http.getInputStream()
+                    : http.getErrorStream()) {
+                return body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8);
+            }
         } catch (IOException | IllegalArgumentException _) {
-            return "";
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
             return "";
         }
     }

@@ -2,6 +2,7 @@ package dev.anvil.cli.output;
 
 import dev.anvil.client.Rebalancing;
 import java.time.Duration;
+import java.time.Instant;
 
 /** Describes the progress of the rebalancing in one line. */
 public final class RebalancingText {
@@ -30,7 +31,7 @@ public final class RebalancingText {
         if (rebalancing.started().isEmpty()) {
             return "idle";
         }
-        return "idle; the pass of " + rebalancing.started() + " moved "
+        return "idle; the last pass began " + PlainText.ago(Instant.parse(rebalancing.started())) + " and moved "
                 + (rebalancing.movedBytes() == 0 ? "nothing" : new HumanReadableBytes(rebalancing.movedBytes()));
     }
 
@@ -38,14 +39,6 @@ public final class RebalancingText {
         if (remaining.isZero()) {
             return "";
         }
-        String time;
-        if (remaining.toDays() >= 2) {
-            time = remaining.toDays() + " days";
-        } else if (remaining.toHours() >= 2) {
-            time = remaining.toHours() + " hours";
-        } else {
-            time = remaining.toMinutes() >= 2 ? remaining.toMinutes() + " minutes" : remaining.toSeconds() + " s";
-        }
-        return ", done in about " + time;
+        return ", done in about " + PlainText.about(remaining);
     }
 }

@@ -1,10 +1,14 @@
 package dev.anvil.cli.output;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** A table with aligned columns. Each row is one line, whatever its cells contain. */
+/**
+ * A table with aligned columns. Each row is one line, whatever its cells contain. Headings, warnings and the column
+ * STATE have colours, and the column SINCE shows how long ago a time was.
+ */
 public final class Table {
     private static final String GAP = "  ";
 
@@ -25,10 +29,27 @@ public final class Table {
     private void add(TextStyle style, Object[] values) {
         List<TextStyle.Cell> cells = new ArrayList<>();
         for (Object value : values) {
-            TextStyle.Cell cell = value instanceof TextStyle.Cell styled ? styled : style.cell(value);
+            boolean hasHeading =
+                    !lines.isEmpty() && cells.size() < lines.getFirst().size();
+            TextStyle.Cell cell =
+                    cell(hasHeading ? lines.getFirst().get(cells.size()).text() : "", value, style);
             cells.add(cell.style().cell(PlainText.escaped(cell.text())));
         }
         lines.add(cells);
+    }
+
+    private static TextStyle.Cell cell(String heading, Object value, TextStyle style) {
+        String text = String.valueOf(value);
+        if (value instanceof TextStyle.Cell styled) {
+            return styled;
+        }
+        if (value instanceof Instant time && heading.equals("SINCE")) {
+            return style.cell(PlainText.ago(time));
+        }
+        if (heading.equals("STATE")) {
+            return TextStyle.ofState(text).cell(text);
+        }
+        return (text.equals("WARNING") ? TextStyle.WARNING : style).cell(text);
     }
 
     public String render() {

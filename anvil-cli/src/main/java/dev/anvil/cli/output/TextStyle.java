@@ -1,5 +1,7 @@
 package dev.anvil.cli.output;
 
+import java.util.Locale;
+
 /** The colours of text in terminals. */
 public enum TextStyle {
     PLAIN("0"),
@@ -21,6 +23,16 @@ public enum TextStyle {
 
     public Cell cell(Object text) {
         return new Cell(this, String.valueOf(text));
+    }
+
+    /** Returns the style for the state of a service, a node, a drive or a task. */
+    static TextStyle ofState(String state) {
+        return switch (state.toLowerCase(Locale.ROOT)) {
+            case "up", "active", "ready" -> GOOD;
+            case "suspect", "draining", "read-only", "starting", "reduced", "uncertain" -> WARNING;
+            case "down", "failed", "lost", "dead-letter" -> BAD;
+            default -> PLAIN;
+        };
     }
 
     /** Returns the text with this style if the stream has colours. */

@@ -2,6 +2,8 @@ package dev.anvil.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +44,15 @@ class TerminalOutputTest {
         assertThat(table.render(false).lines()).containsExactly("KEY        SIZE", "a/         1", "b\\x0a\\x1b  2");
         assertThat(table.render(true).replaceAll("\u001b\\[[0-9;]+m", "")).isEqualTo(table.render(false));
         assertThat(table.render(true)).contains("\u001b[1;34ma/\u001b[0m");
+    }
+
+    @Test
+    void statesHaveColoursAndRelativeTimes() {
+        assertThat(new Table("SINCE")
+                        .row(Instant.now().minus(Duration.ofMinutes(22)))
+                        .render(false))
+                .contains("22 min ago");
+        assertThat(new Table("NAME", "STATE").row("down", "down").render(true)).contains("down  \u001b[1;31mdown");
     }
 
     @Test

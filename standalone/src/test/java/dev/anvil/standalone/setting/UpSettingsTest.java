@@ -128,6 +128,14 @@ class UpSettingsTest {
     }
 
     @Test
+    void mdnsIsOnIfOtherMachinesCanReachTheNode() {
+        assertThat(read(Map.of(), "--cluster", "/ip4/0.0.0.0/udp/7443/quic-v1")
+                        .cluster()
+                        .mdns())
+                .isTrue();
+    }
+
+    @Test
     void optionsOfEarlierStartsApplyUnlessTheyAreOverridden() throws IOException {
         read(Map.of(), "--s3", "127.0.0.1:9100", "--api", "127.0.0.1:9101", "--region", "europe-west-1")
                 .remembered()
