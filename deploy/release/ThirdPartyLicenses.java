@@ -39,6 +39,7 @@ final class ThirdPartyLicenses {
                         + component.get("version").getAsString() + ": " + licences(component));
             }
         }
+        out.println("Inter, the font of the console: OFL-1.1");
         for (Map.Entry<String, List<String>> text : texts(Path.of(arguments[1])).entrySet()) {
             out.println("\n" + "=".repeat(80) + "\n" + String.join("\n", text.getValue()) + "\n" + "=".repeat(80) + "\n"
                     + text.getKey());

@@ -182,7 +182,33 @@ const localSecond = new Intl.DateTimeFormat(undefined, {dateStyle: 'medium', tim
 const localClock = new Intl.DateTimeFormat(undefined, {timeStyle: 'medium'});
 const localDay = new Intl.DateTimeFormat(undefined, {dateStyle: 'medium'});
 
+const relative = new Intl.RelativeTimeFormat('en');
+const WEEK_SECONDS = 7 * 86400;
+const RECENT_BUCKETS = 5;
+
+function showRelativeTimes() {
+  for (const time of document.querySelectorAll('time[data-relative]')) {
+    const date = new Date(time.dateTime);
+    const seconds = (date - Date.now()) / 1000;
+    const [unit, length] = [['day', 86400], ['hour', 3600], ['minute', 60]].find(([, each]) => Math.abs(seconds) >= each) ?? [];
+    time.title = localSecond.format(date);
+    time.textContent = Math.abs(seconds) >= WEEK_SECONDS ? localDay.format(date)
+        : unit ? relative.format(Math.round(seconds / length), unit) : seconds > 5 ? 'in a moment' : 'just now';
+  }
+}
+
+/** The start page lists these buckets first. They are not in a cookie, which pages on other ports could read. */
+function rememberBucket() {
+  const bucket = location.pathname.match(/^\/buckets\/([^/]+)/)?.[1];
+  if (bucket) {
+    const earlier = localStorage.getItem('anvil.buckets')?.split(',') ?? [];
+    localStorage.setItem('anvil.buckets', [...new Set([bucket, ...earlier])].slice(0, RECENT_BUCKETS).join(','));
+  }
+}
+
 function prepare(root) {
+  rememberBucket();
+  showRelativeTimes();
   for (const time of root.querySelectorAll('time[datetime]:not([title])')) {
     time.title = time.textContent;
     const format = time.matches('[data-day]') ? localDay : time.matches('[data-seconds]') ? localSecond : localTime;
@@ -300,6 +326,11 @@ document.addEventListener('htmx:beforeSwap', event => {
     event.detail.shouldSwap = false;
   }
 });
+document.addEventListener('htmx:configRequest', event => {
+  if (event.detail.elt.matches('[data-opened-buckets]')) {
+    event.detail.parameters.opened = localStorage.getItem('anvil.buckets') ?? '';
+  }
+});
 document.addEventListener('htmx:afterRequest', showNotice);
 document.addEventListener('htmx:sendError', () =>
   notify('problem', 'The console does not answer. Check your connection, then try again.'));
@@ -316,6 +347,7 @@ document.addEventListener('htmx:afterSettle', event => {
 });
 
 prepare(document);
+setInterval(showRelativeTimes, 30_000);
 showNotice();
 if ((localStorage.getItem('anvil.uploads') || localStorage.getItem('anvil.batches')) && document.getElementById('transfers')) {
   import('./upload.js').then(module => module.showInterrupted());

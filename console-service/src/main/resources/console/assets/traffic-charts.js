@@ -73,7 +73,7 @@ class TrafficCharts extends HTMLElement {
 
   async #refresh() {
     const after = this.#points.at(-1)?.time ?? 0;
-    const response = await fetch(`/admin/overview/traffic?after=${after}`, {headers: {accept: 'application/json'}})
+    const response = await fetch(`/admin/home/traffic?after=${after}`, {headers: {accept: 'application/json'}})
         .catch(() => undefined);
     if (response?.ok) {
       this.#points.push(...await response.json());
@@ -96,11 +96,11 @@ class TrafficCharts extends HTMLElement {
       const place = chart.querySelector('.plot');
       const format = UNITS[chart.dataset.unit];
       const legend = [...chart.querySelectorAll('[data-series]')];
-      const axis = {stroke: text, font: '12px system-ui', ticks: {show: false}, grid: {stroke: translucent(text, 0.14), width: 1}};
+      const axis = {stroke: text, font: `12px ${getComputedStyle(this).fontFamily}`, ticks: {show: false}, grid: {stroke: translucent(text, 0.14), width: 1}};
       const plot = new uPlot({
         width: place.clientWidth,
         height: PLOT_HEIGHT,
-        padding: [8, 16, 0, 0],
+        padding: [8, 32, 0, 0],
         legend: {show: false},
         cursor: {sync: {key: 'traffic'}, drag: {x: false, y: false}, points: {size: 7}},
         scales: {x: {range: () => this.#times()},

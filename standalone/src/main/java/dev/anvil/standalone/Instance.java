@@ -2,6 +2,7 @@ package dev.anvil.standalone;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.ServiceAddresses;
+import dev.anvil.client.FailureTolerance;
 import dev.anvil.console.session.Credentials;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.log.StartupWaitLog;
@@ -123,7 +124,7 @@ final class Instance {
             accessKey.ifPresent(key -> new InitialBucketCreator(gateway, key).create(settings.buckets()));
         }
         services.firstStartCompleted();
-        ReadinessWaiter.await(settings, services, progress);
+        Optional<FailureTolerance> redundancy = ReadinessWaiter.await(settings, services, progress);
         new ReadyFiles(settings, secrets, databases.join(), accessKey)
                 .write(new ServiceAddresses(services.addresses()).toFile());
         progress.print("ready");
@@ -140,7 +141,7 @@ final class Instance {
                         || System.console() != null && System.console().isTerminal();
         Optional<String> console =
                 startConsole(settings, secrets, services.consoleMetrics(), accessKey.filter(_ -> showSecret));
-        new ReadyMessage(settings, accessKey, showSecret, console).print(out);
+        new ReadyMessage(settings, accessKey, showSecret, console, redundancy).print(out);
         if (!DetachedStart.isDetached()) {
             log.showOnTerminal();
         }

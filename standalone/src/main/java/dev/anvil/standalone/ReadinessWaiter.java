@@ -2,6 +2,7 @@ package dev.anvil.standalone;
 
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.MembershipClient;
@@ -24,12 +25,15 @@ final class ReadinessWaiter {
 
     private ReadinessWaiter() {}
 
-    static void await(UpSettings settings, Services services, StartupProgress progress) throws InterruptedException {
+    /** Returns the failures that the cluster survives, if it has drives and this node needs them. */
+    static Optional<FailureTolerance> await(UpSettings settings, Services services, StartupProgress progress)
+            throws InterruptedException {
         if (!settings.roles().runs(ServiceRole.GATEWAY) && !settings.roles().runs(ServiceRole.STORAGE)) {
-            return;
+            return Optional.empty();
         }
         try (MembershipClient client = new MembershipClient(services.channels().open(services.membership()))) {
             await(settings, services.hostId(), client::get, progress);
+            return FailureTolerance.of(client.get().nodes());
         }
     }
 

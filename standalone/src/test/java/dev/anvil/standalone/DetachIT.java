@@ -74,7 +74,10 @@ class DetachIT {
             Answer status = anvil("status", "--json", "--data", data);
             assertThat(status.exitCode()).as(status.text()).isZero();
             assertThat(status.text())
-                    .contains("\"scheme\": \"2+2\"", "\"name\": \"storage-node\"", "\"toleratedLosses\": 2");
+                    .contains("\"name\": \"storage-node\"", "\"spareShards\": 2", "\"disks\": 0", "drives/drive-4");
+            String redundancy = "2+2. Does not survive the loss of a disk. Drives share a disk";
+            assertThat(starter.output()).contains(redundancy);
+            assertThat(anvil("status", "--data", data).text()).contains(redundancy);
             runClientCommands(data);
             assertRestartAfter("KILL", files);
             assertRestartAfter("STOP", files);

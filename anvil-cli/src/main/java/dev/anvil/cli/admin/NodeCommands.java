@@ -5,9 +5,13 @@ import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.DrainPlan;
 import dev.anvil.client.DriveShardCount;
+import dev.anvil.client.DriveSpace;
 import dev.anvil.client.NodeInfo;
+import dev.anvil.client.TaskInfo;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,6 +31,7 @@ import picocli.CommandLine.Parameters;
 final class NodeCommands {
     private static final String NODE_ID = "The id or name of the node from `anvil admin nodes list`.";
     private static final long POLL_INTERVAL_MILLIS = 2_000;
+    private static final int MAX_DRAIN_TASKS = 1_000;
 
     @Command(
             name = "list",
@@ -34,8 +39,8 @@ final class NodeCommands {
             mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(server -> server.clusterView().nodes(), nodes -> {
-            Table table = new Table(
-                    "NODE", "NAME", "STATE", "ROLES", "ADDRESS", "ZONE", "DRIVES", "USED", "CAPACITY", "SINCE");
+            Table table =
+                    new Table("NODE", "NAME", "STATE", "ROLES", "ADDRESS", "ZONE", "DRIVES", "USED", "FREE", "SINCE");
             nodes.forEach(node -> table.row(
                     node.nodeId(),
                     node.name(),
@@ -45,7 +50,7 @@ final class NodeCommands {
                     node.zone(),
                     node.drives().size(),
                     new HumanReadableBytes(node.usedBytes()),
-                    new HumanReadableBytes(node.capacityBytes()),
+                    new HumanReadableBytes(DriveSpace.of(List.of(node)).freeBytes()),
                     node.since()));
             return table.render();
         });
@@ -74,13 +79,16 @@ final class NodeCommands {
     }
 
     private static String text(NodeInfo node) {
-        Table drives = new Table("DRIVE", "STATE", "USED", "CAPACITY");
+        Table drives = new Table("DRIVE", "FOLDER", "DEVICE", "STATE", "USED", "FREE", "PROBLEM");
         node.drives()
                 .forEach(drive -> drives.row(
                         drive.driveId(),
+                        drive.folder(),
+                        drive.device(),
                         drive.state(),
                         new HumanReadableBytes(drive.usedBytes()),
-                        new HumanReadableBytes(drive.capacityBytes())));
+                        new HumanReadableBytes(drive.freeBytes()),
+                        drive.problem()));
         return "node     " + node.nodeId()
                 + "\nname     " + node.name()
                 + "\nstate    " + node.state() + " since " + node.since()
@@ -110,13 +118,26 @@ final class NodeCommands {
     int drain(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "NODE", description = NODE_ID) String node,
-            @Option(names = "--wait", description = "Return when the node has no shards left.") boolean wait)
+            @Option(
+                            names = "--wait",
+                            description =
+                                    "Return when the node has no shards left, or fail if the other drives cannot take them.")
+                    boolean wait)
             throws InterruptedException {
         return admin.run(
                 server -> {
+                    NodeInfo drained = find(server, node);
+                    DrainPlan plan = DrainPlan.of(drained, server.clusterView().nodes());
+                    if (!plan.canStart() && !drained.drives().isEmpty()) {
+                        throw new ClientFailure("node " + node + " cannot be drained. "
+                                + plan.obstacle().orElseThrow());
+                    }
                     ClusterInfo view = server.setNodeState(node, "draining", false);
-                    while (wait && countShards(server, node) > 0) {
-                        Thread.sleep(POLL_INTERVAL_MILLIS);
+                    if (!drained.drives().isEmpty()) {
+                        plan.obstacle().ifPresent(obstacle -> System.err.println("WARNING: " + obstacle));
+                    }
+                    if (wait) {
+                        awaitDrain(server, drained);
                     }
                     return view.nodes();
                 },
@@ -124,6 +145,39 @@ final class NodeCommands {
                         ? "node " + node + " has no shards left"
                         : "node " + node + " will change to state draining; count its remaining shards with"
                                 + " `anvil admin nodes shards " + node + "`");
+    }
+
+    /**
+     * The view only predicts an obstacle, because the objects may have a narrower scheme than new ones. The command
+     * therefore fails only when a worker has found shards that it cannot move.
+     */
+    private static void awaitDrain(AdminServiceClient server, NodeInfo node) throws InterruptedException {
+        boolean reported = false;
+        while (countShards(server, node.nodeId()) > 0) {
+            Optional<String> error = server.tasks(Optional.empty(), Optional.of("drain"), MAX_DRAIN_TASKS).stream()
+                    .filter(task ->
+                            !task.state().equals("running") && !task.lastError().isEmpty())
+                    .filter(task -> node.drives().stream()
+                            .anyMatch(drive -> drive.driveId().equals(task.subject())))
+                    .map(TaskInfo::lastError)
+                    .findFirst();
+            if (error.isPresent()) {
+                Optional<String> obstacle = DrainPlan.of(
+                                find(server, node.nodeId()),
+                                server.clusterView().nodes())
+                        .obstacle();
+                if (obstacle.isPresent()) {
+                    throw new ClientFailure("the drain of node " + node.label() + " cannot finish. " + obstacle.get()
+                            + " It then continues by itself; `anvil admin nodes activate " + node.nodeId()
+                            + "` cancels it");
+                }
+                if (!reported) {
+                    System.err.println("The drain is delayed and will be tried again: " + error.get());
+                    reported = true;
+                }
+            }
+            Thread.sleep(POLL_INTERVAL_MILLIS);
+        }
     }
 
     private static long countShards(AdminServiceClient server, String node) {

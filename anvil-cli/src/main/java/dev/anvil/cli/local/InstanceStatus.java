@@ -3,6 +3,8 @@ package dev.anvil.cli.local;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.RebalancingText;
 import dev.anvil.cli.output.Table;
+import dev.anvil.client.DriveSpace;
+import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.Rebalancing;
 import java.util.ArrayList;
@@ -28,15 +30,11 @@ record InstanceStatus(
         List<Memory> memory,
         List<NodeInfo> nodes,
         List<Drive> drives,
-        String scheme,
-        int toleratedLosses,
-        int toleratedNodeLosses,
+        @Nullable DriveSpace space,
+        @Nullable FailureTolerance redundancy,
         String coder,
         @Nullable Rebalancing rebalancing,
         List<String> warnings) {
-    /** The erasure coding scheme if no drive is known. */
-    static final String UNKNOWN = "unknown";
-
     /** A service and its address. */
     record Service(String name, String address, String state) {}
 
@@ -59,7 +57,15 @@ record InstanceStatus(
     }
 
     /** A drive of this node or another one. */
-    record Drive(String path, String node, String driveId, String state, long capacityBytes, long usedBytes) {}
+    record Drive(
+            String path,
+            String node,
+            String driveId,
+            String state,
+            String problem,
+            long capacityBytes,
+            long usedBytes,
+            long freeBytes) {}
 
     static InstanceStatus stopped(String data) {
         return notReady(data, "stopped", OptionalLong.empty(), Optional.empty());
@@ -81,9 +87,8 @@ record InstanceStatus(
                 List.of(),
                 List.of(),
                 List.of(),
-                "",
-                0,
-                0,
+                null,
+                null,
                 "",
                 null,
                 warning.stream().toList());
@@ -100,7 +105,7 @@ record InstanceStatus(
         }
         Table serviceTable = new Table("SERVICE", "ADDRESS", "STATE");
         services.forEach(service -> serviceTable.row(service.name(), service.address(), service.state()));
-        Table nodeTable = new Table("NODE", "NAME", "STATE", "ROLES", "DRIVES", "USED", "CAPACITY", "SINCE");
+        Table nodeTable = new Table("NODE", "NAME", "STATE", "ROLES", "DRIVES", "USED", "FREE", "SINCE");
         nodes.forEach(node -> nodeTable.row(
                 node.address(),
                 node.name(),
@@ -108,15 +113,15 @@ record InstanceStatus(
                 String.join(",", node.roles()),
                 node.drives().size(),
                 new HumanReadableBytes(node.usedBytes()),
-                new HumanReadableBytes(node.capacityBytes()),
+                new HumanReadableBytes(DriveSpace.of(List.of(node)).freeBytes()),
                 node.since()));
-        Table driveTable = new Table("DRIVE", "NODE", "STATE", "USED", "CAPACITY");
+        Table driveTable = new Table("DRIVE", "NODE", "STATE", "USED", "FREE");
         drives.forEach(drive -> driveTable.row(
-                drive.path().isEmpty() ? drive.driveId() : drive.path(),
+                drive.path(),
                 drive.node(),
                 drive.state(),
                 new HumanReadableBytes(drive.usedBytes()),
-                new HumanReadableBytes(drive.capacityBytes())));
+                new HumanReadableBytes(drive.freeBytes())));
         Table summary = new Table("state", state + " (process " + pid + ")")
                 .row("data", data)
                 .row("endpoint", endpoint)
@@ -125,12 +130,17 @@ record InstanceStatus(
                 .row("cluster", cluster)
                 .row("nodes", nodeCounts())
                 .row("region", region)
-                .row("scheme", scheme + tolerance())
+                .row("space", spaceText())
+                .row("redundancy", redundancy == null ? "no drive is available yet" : redundancy.text())
                 .row("coder", withAdvice(coder));
         if (rebalancing != null) {
             summary.row("rebalancing", RebalancingText.of(rebalancing));
         }
         warnings.forEach(warning -> summary.row("WARNING", warning));
+        drives.stream()
+                .filter(drive -> !drive.problem().isEmpty())
+                .forEach(
+                        drive -> summary.row("WARNING", drive.path() + " of " + drive.node() + ": " + drive.problem()));
         nodes.stream()
                 .filter(NodeInfo::hasUnreachableDrives)
                 .forEach(node -> summary.row(
@@ -169,24 +179,14 @@ record InstanceStatus(
                 .collect(Collectors.joining(", "));
     }
 
-    private String tolerance() {
-        if (scheme.equals(UNKNOWN)) {
-            return "  (no drive is available yet)";
+    private String spaceText() {
+        if (space == null || redundancy == null) {
+            return "unknown";
         }
-        long nodesWithDrives =
-                nodes.stream().filter(node -> !node.drives().isEmpty()).count();
-        String nodeTolerance = nodesWithDrives < 2
-                ? ""
-                : switch (toleratedNodeLosses) {
-                    case 0 -> "; WARNING: the loss of one node loses objects; add nodes";
-                    case 1 -> " or of any one node";
-                    default -> " or of any " + toleratedNodeLosses + " nodes";
-                };
-        return switch (toleratedLosses) {
-            case 0 -> "  WARNING: the loss of one drive loses objects; use more drives";
-            case 1 -> "  (survives the loss of any one drive" + nodeTolerance + ")";
-            default -> "  (survives the loss of any " + toleratedLosses + " drives" + nodeTolerance + ")";
-        };
+        return new HumanReadableBytes(space.usedBytes()) + " used, " + new HumanReadableBytes(space.freeBytes())
+                + " free, which is room for up to "
+                + new HumanReadableBytes(redundancy.objectBytesIn(space.freeBytes()))
+                + " of objects" + (space.isAlmostFull() ? "; WARNING: the disks are almost full" : "");
     }
 
     private static String withAdvice(String coder) {

@@ -9,6 +9,7 @@ import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.DriveSpace;
 import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.GatewayConnection;
 import io.grpc.StatusRuntimeException;
@@ -52,7 +53,6 @@ final class InstanceStatusReader {
         Optional<ClusterInfo> view = hasView ? fetch(AdminServiceClient::clusterView) : Optional.empty();
         List<InstanceStatus.Drive> drives =
                 view.map(InstanceStatusReader::drives).orElse(List.of());
-        Optional<FailureTolerance> tolerance = view.flatMap(cluster -> FailureTolerance.of(cluster.nodes()));
         InstanceHealth health =
                 InstanceHealth.fetch(env.get(InstanceVariableNames.MANAGEMENT).orElse(""));
         return new InstanceStatus(
@@ -73,9 +73,8 @@ final class InstanceStatusReader {
                 health.memory(),
                 view.map(ClusterInfo::nodes).orElse(List.of()),
                 drives,
-                tolerance.map(FailureTolerance::scheme).orElse(InstanceStatus.UNKNOWN),
-                tolerance.map(FailureTolerance::drives).orElse(0),
-                tolerance.map(FailureTolerance::nodes).orElse(0),
+                view.map(cluster -> DriveSpace.of(cluster.nodes())).orElse(null),
+                view.flatMap(cluster -> FailureTolerance.of(cluster.nodes())).orElse(null),
                 health.coder(),
                 view.flatMap(_ -> fetch(AdminServiceClient::rebalancing)).orElse(null),
                 Stream.concat(view.map(ClusterInfo::warnings).orElse(List.of()).stream(), health.warnings().stream())
@@ -113,12 +112,14 @@ final class InstanceStatusReader {
         return view.nodes().stream()
                 .flatMap(node -> node.drives().stream()
                         .map(drive -> new InstanceStatus.Drive(
-                                "",
-                                node.address(),
+                                drive.location(),
+                                node.label(),
                                 drive.driveId(),
                                 drive.state(),
+                                drive.problem(),
                                 drive.capacityBytes(),
-                                drive.usedBytes())))
+                                drive.usedBytes(),
+                                drive.freeBytes())))
                 .toList();
     }
 }

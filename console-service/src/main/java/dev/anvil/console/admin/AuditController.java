@@ -25,8 +25,8 @@ final class AuditController {
 
     @GetMapping("/admin/audit")
     String audit(@RequestParam(defaultValue = "") String q, ConsoleSession session, Model model) {
-        List<AuditEntryInfo> lines =
-                client.administration(session).audit(q.isBlank() ? MAX_SHOWN : MAX_SEARCHED).stream()
+        List<AuditSentence> lines =
+                AuditSentence.newest(client, session, q.isBlank() ? MAX_SHOWN : MAX_SEARCHED).stream()
                         .filter(line -> matches(line, q.strip().toLowerCase(Locale.ROOT)))
                         .limit(MAX_SHOWN)
                         .toList();
@@ -37,8 +37,9 @@ final class AuditController {
     }
 
     /** Returns whether the line contains all words. */
-    static boolean matches(AuditEntryInfo line, String words) {
-        String text = String.join(" ", line.actor(), line.action(), line.subject(), line.detail())
+    private static boolean matches(AuditSentence sentence, String words) {
+        AuditEntryInfo line = sentence.entry();
+        String text = String.join(" ", sentence.text(), line.actor(), line.action(), line.subject(), line.detail())
                 .toLowerCase(Locale.ROOT);
         return Stream.of(words.split(" ")).allMatch(text::contains);
     }

@@ -1,7 +1,10 @@
 package dev.anvil.console.admin;
 
+import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.DrainPlan;
 import dev.anvil.client.DriveShardCount;
+import dev.anvil.client.DriveSpace;
 import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.Rebalancing;
@@ -38,9 +41,7 @@ final class ClusterController {
     @GetMapping("/admin/cluster")
     String cluster(ConsoleSession session, Model model) {
         ClusterInfo cluster = client.administration(session).clusterView();
-        List<NodeInfo> members = cluster.nodes().stream()
-                .filter(node -> !node.state().equals(DECOMMISSIONED))
-                .toList();
+        List<NodeInfo> members = members(cluster);
         List<NodeInfo.Drive> drives =
                 members.stream().flatMap(node -> node.drives().stream()).toList();
         model.addAttribute("region", cluster.region());
@@ -61,7 +62,15 @@ final class ClusterController {
                 drives.stream().filter(drive -> !drive.state().equals("up")).count());
         model.addAttribute("space", DriveSpace.of(members));
         model.addAttribute("redundancy", FailureTolerance.of(members).orElse(null));
+        model.addAttribute("loopback", cluster.clusterAddress().startsWith("/ip4/127."));
         return "admin/cluster";
+    }
+
+    /** Returns the nodes that still belong to the cluster. */
+    static List<NodeInfo> members(ClusterInfo cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> !node.state().equals(DECOMMISSIONED))
+                .toList();
     }
 
     /** Returns the content of the dialog that confirms the draining of a node. */
@@ -80,17 +89,20 @@ final class ClusterController {
 
     private void addNode(String id, ConsoleSession session, Model model) {
         List<NodeInfo> nodes = client.administration(session).clusterView().nodes();
-        NodeInfo chosen = nodes.stream()
+        NodeInfo chosen = find(nodes, id);
+        List<NodeInfo> others =
+                nodes.stream().filter(node -> !node.equals(chosen)).toList();
+        model.addAttribute("node", chosen);
+        model.addAttribute("plan", DrainPlan.of(chosen, nodes));
+        model.addAttribute("redundancy", FailureTolerance.of(others).orElse(null));
+    }
+
+    private static NodeInfo find(List<NodeInfo> nodes, String id) {
+        return nodes.stream()
                 .filter(node -> node.nodeId().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
                         HttpStatus.NOT_FOUND, "The node is unknown", "It may have left the cluster. Reload the page."));
-        List<NodeInfo> others = nodes.stream()
-                .filter(node -> !node.equals(chosen) && node.state().equals("up"))
-                .toList();
-        model.addAttribute("node", chosen);
-        model.addAttribute("elsewhere", DriveSpace.of(others));
-        model.addAttribute("redundancy", FailureTolerance.of(others).orElse(null));
     }
 
     /** The number of damaged objects. The parameters are those of {@link ProgressEstimate}. */
@@ -131,7 +143,11 @@ final class ClusterController {
             @RequestParam(defaultValue = "0") long first,
             ConsoleSession session,
             Model model) {
-        long left = client.administration(session).nodeShards(node).stream()
+        AdminServiceClient server = client.administration(session);
+        List<NodeInfo> nodes = server.clusterView().nodes();
+        model.addAttribute(
+                "obstacle", DrainPlan.of(find(nodes, node), nodes).obstacle().orElse(null));
+        long left = server.nodeShards(node).stream()
                 .mapToLong(DriveShardCount::shards)
                 .sum();
         model.addAttribute("node", node);

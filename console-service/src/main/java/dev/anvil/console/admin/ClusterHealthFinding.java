@@ -1,10 +1,12 @@
 package dev.anvil.console.admin;
 
 import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.DrainPlan;
+import dev.anvil.client.DriveSpace;
+import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.SweepState;
 import dev.anvil.client.TaskCounts;
-import dev.anvil.client.TrafficStatistics;
 import dev.anvil.console.page.TemplateFormat;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,9 +21,8 @@ import java.util.Set;
 public record ClusterHealthFinding(Level level, String title, String explanation, String href) {
     private static final TemplateFormat FORMAT = new TemplateFormat();
     private static final Set<String> UNREACHABLE_STATES = Set.of("suspect", "down", "lost");
-    private static final double ALMOST_FULL = 0.85;
-    private static final double FULL = 0.95;
     private static final double MANY_ERRORS = 0.01;
+    private static final int MAX_SHOWN = 8;
 
     /** The name of the level is part of a CSS class. */
     public enum Level {
@@ -31,39 +32,49 @@ public record ClusterHealthFinding(Level level, String title, String explanation
     }
 
     /**
-     * Returns the findings, the most severe first.
+     * Returns the most severe findings, in this order.
      *
      * @param recent the traffic of the last minutes
      */
     static List<ClusterHealthFinding> of(
-            ClusterInfo cluster, TaskCounts tasks, SweepState sweep, List<TrafficStatistics> recent) {
+            ClusterInfo cluster, TaskCounts tasks, SweepState sweep, HomeController.RecentTraffic recent) {
         List<ClusterHealthFinding> findings = new ArrayList<>();
-        for (NodeInfo node : cluster.nodes()) {
+        List<NodeInfo> nodes = cluster.nodes();
+        String risk = FailureTolerance.of(nodes)
+                .map(tolerance -> " " + tolerance.summary() + ".")
+                .orElse("");
+        for (NodeInfo node : nodes) {
             if (UNREACHABLE_STATES.contains(node.state())) {
                 findings.add(new ClusterHealthFinding(
                         Level.BAD,
-                        "Node " + node.address() + " does not answer",
+                        "Node " + node.label() + " does not answer",
                         node.drives().isEmpty()
                                 ? "Other nodes serve its clients. Check the machine and its network."
-                                : "Objects are read from the other drives. Start the node again, or retire it if it is lost.",
+                                : "Start the node again, or retire it if it is lost." + risk,
                         "/admin/cluster"));
             } else if (!node.state().equals("decommissioned")) {
-                addDriveFindings(node, findings);
+                addDriveFindings(node, risk, findings);
+            }
+            if (node.state().equals("draining") && !node.drives().isEmpty() && count(tasks, "drain", "pending") > 0) {
+                DrainPlan.of(node, nodes)
+                        .obstacle()
+                        .ifPresent(obstacle -> findings.add(new ClusterHealthFinding(
+                                Level.WARN,
+                                "The drain of node " + node.label() + " cannot finish",
+                                obstacle,
+                                "/admin/cluster")));
             }
         }
         cluster.warnings()
                 .forEach(warning -> findings.add(
                         new ClusterHealthFinding(Level.WARN, "Warning of the cluster", warning, "/admin/cluster")));
-        addSpaceFinding(cluster, findings);
-        long requests =
-                recent.stream().mapToLong(span -> span.requests().total()).sum();
-        long errors = recent.stream().mapToLong(TrafficStatistics::serverErrors).sum();
-        if (errors > requests * MANY_ERRORS) {
+        addSpaceFinding(DriveSpace.of(nodes), findings);
+        if (recent.failures() > recent.requests() * MANY_ERRORS) {
             findings.add(new ClusterHealthFinding(
                     Level.BAD,
-                    FORMAT.count(errors, "request", "requests") + " failed in the last five minutes",
+                    FORMAT.count(recent.failures(), "request", "requests") + " failed in the last five minutes",
                     "The logs of the gateways contain the causes.",
-                    "/admin/overview"));
+                    "/#traffic"));
         }
         if (sweep.halted()) {
             findings.add(new ClusterHealthFinding(
@@ -86,40 +97,50 @@ public record ClusterHealthFinding(Level level, String title, String explanation
             findings.add(new ClusterHealthFinding(
                     Level.INFO,
                     "Restoring the redundancy of " + FORMAT.count(repairs, "object", "objects"),
-                    "Nothing is lost, and nothing needs to be done.",
+                    "They survive fewer failures until then. The repair needs no action.",
                     "/admin/cluster"));
         }
         findings.sort(Comparator.comparing(ClusterHealthFinding::level));
-        return findings;
+        return findings.stream().limit(MAX_SHOWN).toList();
     }
 
-    private static void addDriveFindings(NodeInfo node, List<ClusterHealthFinding> findings) {
+    private static void addDriveFindings(NodeInfo node, String risk, List<ClusterHealthFinding> findings) {
         if (node.hasUnreachableDrives()) {
             findings.add(new ClusterHealthFinding(
                     Level.BAD,
-                    "No other node reaches the drives of node " + node.address(),
+                    "No other node reaches the drives of node " + node.label(),
                     "They add no redundancy. Open the port that `anvil status` names on this node, or correct its address.",
                     "/admin/cluster"));
         }
-        long unwritable = node.drives().stream()
-                .filter(drive -> drive.state().equals("down") || drive.state().equals("read-only"))
+        node.drives().stream()
+                .filter(drive -> drive.state().equals("down"))
+                .forEach(drive -> findings.add(new ClusterHealthFinding(
+                        Level.BAD,
+                        "Drive " + node.nameOf(drive) + " of " + node.label() + " has failed",
+                        (drive.problem().isEmpty() ? "It cannot be read" : drive.problem()) + "." + risk,
+                        "/admin/cluster/drives/" + drive.driveId())));
+        long full = node.drives().stream()
+                .filter(drive -> drive.state().equals("read-only"))
                 .count();
-        if (unwritable > 0) {
+        if (full > 0) {
             findings.add(new ClusterHealthFinding(
                     Level.BAD,
-                    FORMAT.count(unwritable, "drive", "drives") + " of node " + node.address() + " cannot be written",
-                    "The drive is full or reports errors. Its objects are safe on the other drives.",
+                    FORMAT.count(full, "drive", "drives") + " of " + node.label()
+                            + (full == 1 ? " is full" : " are full"),
+                    "Objects can still be read and deleted. Free some space on the disks, or add drives.",
                     "/admin/cluster"));
         }
     }
 
-    private static void addSpaceFinding(ClusterInfo cluster, List<ClusterHealthFinding> findings) {
-        DriveSpace space = DriveSpace.of(cluster.nodes());
-        if (space.fraction() >= ALMOST_FULL) {
+    private static void addSpaceFinding(DriveSpace space, List<ClusterHealthFinding> findings) {
+        if (space.isAlmostFull()) {
             findings.add(new ClusterHealthFinding(
-                    space.fraction() >= FULL ? Level.BAD : Level.WARN,
-                    "The drives are " + space.percent() + " % full",
-                    "Add drives or a node, or delete objects. Uploads fail when the drives are full.",
+                    space.freeBytes() == 0 ? Level.BAD : Level.WARN,
+                    space.freeBytes() == 0
+                            ? "No space is left, so uploads fail"
+                            : "Only " + FORMAT.bytes(space.freeBytes()) + " are free",
+                    "Anvil uses " + FORMAT.bytes(space.usedBytes()) + ", other files and reserves "
+                            + FORMAT.bytes(space.otherBytes()) + ". Delete something, or add drives.",
                     "/admin/cluster"));
         }
     }

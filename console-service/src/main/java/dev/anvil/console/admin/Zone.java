@@ -1,5 +1,6 @@
 package dev.anvil.console.admin;
 
+import dev.anvil.client.DriveSpace;
 import dev.anvil.client.NodeInfo;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +18,10 @@ public record Zone(String name, List<NodeInfo> nodes) {
         return zones.entrySet().stream()
                 .map(zone -> new Zone(zone.getKey(), zone.getValue()))
                 .toList();
+    }
+
+    public DriveSpace spaceOf(NodeInfo node) {
+        return DriveSpace.of(List.of(node));
     }
 
     public DriveSpace space() {

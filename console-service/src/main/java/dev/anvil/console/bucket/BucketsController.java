@@ -25,7 +25,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** The start page: all buckets that the person may see. */
+/** All buckets that the person may see. */
 @Controller
 final class BucketsController {
     private static final int MAX_SHOWN = 500;
@@ -40,11 +40,6 @@ final class BucketsController {
     BucketsController(S3ClientFactory s3, SignedInGatewayClient api) {
         this.s3 = s3;
         this.api = api;
-    }
-
-    @GetMapping("/")
-    String start() {
-        return "redirect:/buckets";
     }
 
     @GetMapping("/buckets")

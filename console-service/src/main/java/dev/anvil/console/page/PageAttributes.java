@@ -35,6 +35,14 @@ final class PageAttributes extends OncePerRequestFilter {
             return session.credentials().accessKeyId();
         }
 
+        public String name() {
+            return client.getObject().profile(session).name();
+        }
+
+        public String tenant() {
+            return client.getObject().profile(session).tenant();
+        }
+
         public boolean administrator() {
             return client.getObject().role(session) != AppAdminRole.NONE;
         }

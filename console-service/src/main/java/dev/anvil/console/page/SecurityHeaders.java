@@ -10,7 +10,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 /** Adds the headers that restrict what a page may do. Only files of the console may contain scripts and styles. */
 final class SecurityHeaders extends OncePerRequestFilter {
     private static final String POLICY =
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
+            "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; img-src 'self' data:;"
                     + " media-src 'self'; frame-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none';"
                     + " frame-ancestors 'none'";
 
@@ -34,6 +34,8 @@ final class SecurityHeaders extends OncePerRequestFilter {
         if (request.getRequestURI().startsWith(ASSETS)) {
             // Sandboxed frames have an origin of their own.
             response.setHeader("Cross-Origin-Resource-Policy", "cross-origin");
+            // Browsers load fonts by CORS.
+            response.setHeader("Access-Control-Allow-Origin", "*");
         }
         chain.doFilter(request, response);
     }

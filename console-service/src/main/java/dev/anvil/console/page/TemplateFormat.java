@@ -36,6 +36,12 @@ public final class TemplateFormat {
         return count(number) + " " + (number == 1 ? singular : plural);
     }
 
+    /** Returns the letter that stands for a person. Of TENANT/NAME and ROLE/SESSION, the last part counts. */
+    public String initial(String name) {
+        String own = name.substring(name.lastIndexOf('/') + 1);
+        return own.isEmpty() ? "?" : Character.toString(own.codePointAt(0)).toUpperCase(Locale.ROOT);
+    }
+
     /** Formats a time in UTC. Scripts replace the text of {@code <time>} by the time in the reader's zone. */
     public String time(Instant time) {
         return TIME.format(time);

@@ -49,12 +49,12 @@ public final class SignedInGatewayClient implements CredentialCheck, AutoCloseab
 
     private final GatewayConnection connection;
     private final Cache<Credentials, GatewayConnection> sessions;
-    private final Cache<Credentials, AppAdminRole> roles;
+    private final Cache<Credentials, Profile> profiles;
 
     SignedInGatewayClient(GatewayConnection connection, MemoryAccount sessionMemory, MemoryAccount roleMemory) {
         this.connection = connection;
         this.sessions = sessionMemory.cache((key, _) -> size(key), options -> options.expireAfterAccess(IDLE_TIMEOUT));
-        this.roles = roleMemory.cache((key, _) -> size(key), options -> options.expireAfterWrite(ROLE_LIFETIME));
+        this.profiles = roleMemory.cache((key, _) -> size(key), options -> options.expireAfterWrite(ROLE_LIFETIME));
     }
 
     private static int size(Credentials credentials) {
@@ -111,15 +111,37 @@ public final class SignedInGatewayClient implements CredentialCheck, AutoCloseab
         }
     }
 
-    /** Returns what the person may do on the administration pages. */
-    public AppAdminRole role(ConsoleSession session) {
-        return roles.get(session.credentials(), _ -> {
+    /**
+     * The signed-in person.
+     *
+     * @param name the access key ID while no gateway answers
+     * @param role what the person may do on the administration pages
+     */
+    public record Profile(String name, String tenant, AppAdminRole role) {}
+
+    public Profile profile(ConsoleSession session) {
+        return profiles.get(session.credentials(), credentials -> {
+            GatewayConnection gateway = connectionOf(session);
             try {
-                return connectionOf(session).administration().role();
+                GatewayConnection.CallerName caller = gateway.callerName();
+                return new Profile(caller.name(), caller.tenant(), roleOf(gateway));
             } catch (StatusRuntimeException _) {
-                return AppAdminRole.NONE;
+                return new Profile(credentials.accessKeyId(), "", AppAdminRole.NONE);
             }
         });
+    }
+
+    /** Returns what the person may do on the administration pages. */
+    public AppAdminRole role(ConsoleSession session) {
+        return profile(session).role();
+    }
+
+    private static AppAdminRole roleOf(GatewayConnection gateway) {
+        try {
+            return gateway.administration().role();
+        } catch (StatusRuntimeException _) {
+            return AppAdminRole.NONE;
+        }
     }
 
     @Override

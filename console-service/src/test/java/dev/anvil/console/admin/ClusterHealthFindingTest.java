@@ -9,6 +9,7 @@ import dev.anvil.client.SweepState;
 import dev.anvil.client.TaskCounts;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class ClusterHealthFindingTest {
@@ -25,11 +26,24 @@ class ClusterHealthFindingTest {
                 "host:1",
                 "",
                 Instant.EPOCH,
-                List.of(new NodeInfo.Drive("drive-1", driveState, 100, used)));
+                List.of(new NodeInfo.Drive(
+                        UUID.randomUUID().toString(),
+                        "/data/drive-1",
+                        "/dev/sdc",
+                        state,
+                        driveState,
+                        driveState.equals("down") ? "Input/output error" : "",
+                        100,
+                        used,
+                        100 - used)));
     }
 
     private static List<ClusterHealthFinding> of(TaskCounts tasks, SweepState sweep, RegisteredService... services) {
-        return ClusterHealthFinding.of(new ClusterInfo("", "r", List.of(services), List.of()), tasks, sweep, List.of());
+        return ClusterHealthFinding.of(
+                new ClusterInfo("", "r", List.of(services), List.of()),
+                tasks,
+                sweep,
+                HomeController.RecentTraffic.of(List.of()));
     }
 
     @Test
@@ -53,7 +67,7 @@ class ClusterHealthFindingTest {
                 .containsExactly(
                         ClusterHealthFinding.Level.BAD,
                         ClusterHealthFinding.Level.BAD,
-                        ClusterHealthFinding.Level.WARN,
+                        ClusterHealthFinding.Level.BAD,
                         ClusterHealthFinding.Level.WARN,
                         ClusterHealthFinding.Level.WARN,
                         ClusterHealthFinding.Level.INFO);
@@ -63,7 +77,25 @@ class ClusterHealthFindingTest {
     void drivesThatNoOtherNodeReachesAreAFinding() {
         assertThat(of(IDLE, RUNNING, storage("up", "unreachable", 50)))
                 .extracting(ClusterHealthFinding::title)
-                .containsExactly("No other node reaches the drives of node host:1");
+                .containsExactly("No other node reaches the drives of node node-1");
+    }
+
+    @Test
+    void failedDriveIsNamedWithItsReasonAndTheRisk() {
+        assertThat(of(IDLE, RUNNING, storage("up", "down", 50), storage("suspect", "up", 0)))
+                .filteredOn(finding -> finding.href().startsWith("/admin/cluster/drives/"))
+                .extracting(finding -> finding.title() + ": " + finding.explanation())
+                .containsExactly(
+                        "Drive drive-1 of node-1 has failed: Input/output error. One more failure loses objects.");
+    }
+
+    @Test
+    void drainWithoutOtherDrivesIsAFinding() {
+        TaskCounts waiting = new TaskCounts(List.of(new TaskCounts.Count("drain", "pending", 1)), 0);
+
+        assertThat(of(waiting, RUNNING, storage("draining", "up", 50)))
+                .extracting(ClusterHealthFinding::title)
+                .containsExactly("The drain of node node-1 cannot finish");
     }
 
     @Test

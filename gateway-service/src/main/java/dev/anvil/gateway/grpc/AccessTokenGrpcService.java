@@ -5,6 +5,8 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 import dev.anvil.api.v1.AuthServiceGrpc.AuthServiceImplBase;
 import dev.anvil.api.v1.GetAccessTokenRequest;
 import dev.anvil.api.v1.GetAccessTokenResponse;
+import dev.anvil.api.v1.GetIdentityRequest;
+import dev.anvil.api.v1.GetIdentityResponse;
 import dev.anvil.api.v1.ListAllowedActionsRequest;
 import dev.anvil.api.v1.ListAllowedActionsResponse;
 import dev.anvil.gateway.auth.AccessKeyResolver;
@@ -45,6 +47,16 @@ final class AccessTokenGrpcService extends AuthServiceImplBase {
     public void listAllowedActions(
             ListAllowedActionsRequest request, StreamObserver<ListAllowedActionsResponse> observer) {
         GrpcResponses.respond(observer, () -> allowedActions(ApiCaller.current(), request));
+    }
+
+    @Override
+    public void getIdentity(GetIdentityRequest request, StreamObserver<GetIdentityResponse> observer) {
+        GrpcResponses.respond(
+                observer,
+                () -> GetIdentityResponse.newBuilder()
+                        .setName(ApiCaller.current().app().name())
+                        .setTenant(ApiCaller.current().app().tenant().name().toString())
+                        .build());
     }
 
     private static ListAllowedActionsResponse allowedActions(ApiCaller caller, ListAllowedActionsRequest request) {

@@ -309,7 +309,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
                 .setName(request.getName())
                 .setSetting(BucketSetting.POLICY.documentName());
         if (policy != null) {
-            setting.setDocument(policy);
+            setting.setDocument(policy).setPublicPolicy(request.getPublic());
         }
         return invalidate(backends.buckets().putBucketSetting(setting.build()));
     }

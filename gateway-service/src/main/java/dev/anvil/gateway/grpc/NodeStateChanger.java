@@ -90,7 +90,7 @@ final class NodeStateChanger {
                                 + " from the other drives");
             }
         }
-        recordChange(request);
+        recordChange(request, services.getFirst().getName());
         return backends.membership().setNodeState(request);
     }
 
@@ -98,11 +98,11 @@ final class NodeStateChanger {
      * Called before the change, because the audit log is in another service: an entry without a change is better than a
      * change without an entry.
      */
-    private void recordChange(SetNodeStateRequest request) {
+    private void recordChange(SetNodeStateRequest request, String name) {
         NoteChangeResponse _ = backends.audit()
                 .noteChange(NoteChangeRequest.newBuilder()
                         .setAction("node.state")
-                        .setSubject(request.getNodeId())
+                        .setSubject(name.isEmpty() ? request.getNodeId() : name + " (" + request.getNodeId() + ")")
                         .setDetail(request.getState().name().replace("NODE_STATE_", "")
                                 + (request.getAcceptLoss() ? ", loss accepted" : ""))
                         .build());

@@ -1,13 +1,14 @@
 package dev.anvil.gateway.http;
 
 import dev.anvil.gateway.cluster.PlacementViewSource;
-import dev.anvil.placement.DriveState;
-import dev.anvil.placement.PlacementView;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** Objects can only be stored if there are drives for them. Full drives still serve reads and deletions. */
+/**
+ * Objects can only be stored if there are drives for them. With full drives the gateway stays ready, because load
+ * balancers would otherwise also keep away reads, and the deletions that free space.
+ */
 @Component
 record DriveReadiness(ObjectProvider<PlacementViewSource> views) implements ReadinessCondition {
     @Override
@@ -19,13 +20,9 @@ record DriveReadiness(ObjectProvider<PlacementViewSource> views) implements Read
 
     @Override
     public Optional<String> warning() {
-        return views.stream().anyMatch(view -> isFull(view.current()))
-                ? Optional.of("no drive accepts new objects, because the drives are full or read-only")
+        return problem().isEmpty()
+                        && views.stream().anyMatch(view -> !view.current().acceptsBlobs())
+                ? Optional.of("new objects cannot be stored, because too many drives are full, failed or drained")
                 : Optional.empty();
-    }
-
-    private static boolean isFull(PlacementView view) {
-        return view.drives().stream().anyMatch(drive -> drive.state() == DriveState.READ_ONLY)
-                && view.drives().stream().noneMatch(drive -> drive.state().takesNewShards());
     }
 }

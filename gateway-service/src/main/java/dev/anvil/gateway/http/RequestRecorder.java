@@ -4,14 +4,13 @@ import dev.anvil.gateway.accesslog.ByteMeters;
 import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
 import dev.anvil.gateway.accesslog.RecentRequests;
 import dev.anvil.gateway.s3.logging.AccessLogs;
+import dev.anvil.model.RequestDurations;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import jakarta.servlet.http.HttpServletRequest;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
@@ -20,11 +19,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class RequestRecorder {
-    /** Only a few, because there is one time series per histogram bucket, operation and outcome. */
-    private static final Duration[] HISTOGRAM_BUCKETS = Stream.of(1, 5, 10, 25, 50, 100, 250, 500, 1_000, 5_000, 30_000)
-            .map(millis -> Duration.ofMillis(millis))
-            .toArray(Duration[]::new);
-
     private record Outcome(String operation, int status, String errorCode) {}
 
     private final MeterRegistry meters;
@@ -98,7 +92,7 @@ final class RequestRecorder {
                 .tag("operation", outcome.operation())
                 .tag("status", Integer.toString(outcome.status()))
                 .tag("code", outcome.errorCode())
-                .serviceLevelObjectives(HISTOGRAM_BUCKETS)
+                .serviceLevelObjectives(RequestDurations.limits())
                 .register(meters);
     }
 
@@ -107,7 +101,7 @@ final class RequestRecorder {
         return Timer.builder("anvil.s3.first.byte")
                 .description("Time to first byte of S3 requests without a body")
                 .tag("operation", operation)
-                .serviceLevelObjectives(HISTOGRAM_BUCKETS)
+                .serviceLevelObjectives(RequestDurations.limits())
                 .register(meters);
     }
 }

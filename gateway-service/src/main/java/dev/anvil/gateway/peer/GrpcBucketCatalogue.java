@@ -18,6 +18,7 @@ import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
+import dev.anvil.policy.PublicReadPolicy;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
@@ -102,7 +103,8 @@ final class GrpcBucketCatalogue implements BucketCatalogue {
                 .setTenantId(tenant.toString())
                 .setSetting(setting.documentName());
         if (document != null) {
-            request.setDocument(document);
+            request.setDocument(document)
+                    .setPublicPolicy(setting == BucketSetting.POLICY && PublicReadPolicy.isPublic(document, name));
         }
         return BucketProtoConverter.bucket(
                 CatalogueCallExecutor.callOnce(() -> stubFor(caller).putBucketSetting(request.build())));

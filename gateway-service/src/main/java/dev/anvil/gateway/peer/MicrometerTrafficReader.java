@@ -1,5 +1,7 @@
 package dev.anvil.gateway.peer;
 
+import static dev.anvil.model.RequestDurations.LIMITS_MILLIS;
+
 import dev.anvil.metadata.v1.TrafficSample;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
@@ -16,9 +18,6 @@ import org.springframework.stereotype.Component;
 /** Sums up the existing meters of all requests since the start of the gateway. */
 @Component
 final class MicrometerTrafficReader {
-    /** The upper limits of the buckets in {@link TrafficSample#getDurationsList()}. */
-    private static final long[] LIMITS_MILLIS = {1, 5, 10, 25, 50, 100, 250, 500, 1_000, 5_000, 30_000};
-
     private static final String S3_REQUESTS = "anvil.s3.requests";
     private static final String GRPC_REQUESTS = "grpc.server";
     private static final Set<String> GRPC_SERVICES = Set.of("anvil.v1.ObjectService", "anvil.v1.BucketService");
@@ -33,7 +32,7 @@ final class MicrometerTrafficReader {
 
     TrafficSample read() {
         TrafficSample.Builder totals = TrafficSample.newBuilder();
-        long[] durations = new long[LIMITS_MILLIS.length + 1];
+        long[] durations = new long[LIMITS_MILLIS.size() + 1];
         for (Timer timer : meters.find(S3_REQUESTS).timers()) {
             add(timer, tag(timer, "operation"), durations, totals);
             String status = tag(timer, "status");
@@ -91,6 +90,7 @@ final class MicrometerTrafficReader {
             case "" -> totals.setOthers(totals.getOthers() + count);
             default -> totals.setWrites(totals.getWrites() + count);
         }
+        totals.setMaxMillis(Math.max(totals.getMaxMillis(), snapshot.max(TimeUnit.MILLISECONDS)));
         long below = 0;
         for (CountAtBucket bucket : snapshot.histogramCounts()) {
             // The counts are cumulative, and the last limit may be infinite.
@@ -98,12 +98,12 @@ final class MicrometerTrafficReader {
             durations[bucketIndex(bucket.bucket(TimeUnit.MILLISECONDS))] += upTo - below;
             below = upTo;
         }
-        durations[LIMITS_MILLIS.length] += count - below;
+        durations[LIMITS_MILLIS.size()] += count - below;
     }
 
     private static int bucketIndex(double millis) {
         int index = 0;
-        while (index < LIMITS_MILLIS.length && LIMITS_MILLIS[index] < millis) {
+        while (index < LIMITS_MILLIS.size() && LIMITS_MILLIS.get(index) < millis) {
             index++;
         }
         return index;

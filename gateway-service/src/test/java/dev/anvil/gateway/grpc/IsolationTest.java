@@ -48,7 +48,7 @@ final class IsolationTest {
 
     /** Methods that do not name the bucket of another tenant. */
     private static final Set<String> ABOUT_THE_CALLER =
-            Set.of("ListBuckets", "CreateBucket", "ListAllowedActions", "ListAllowedFolders");
+            Set.of("ListBuckets", "CreateBucket", "ListAllowedActions", "ListAllowedFolders", "GetIdentity");
 
     private static final List<String> READING_VERBS = List.of("List", "Get", "Find", "Count", "Test", "Verify");
 

@@ -93,7 +93,8 @@ final class TrafficReporterTest {
         assertThat(first.getClientErrors()).isOne();
         assertThat(first.getServerErrors()).isOne();
         assertThat(first.getSentBytes()).isEqualTo(500);
-        assertThat(first.getDurationsList()).containsExactly(0L, 0L, 2L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 1L);
+        assertThat(first.getDurationsList()).containsExactly(0L, 0L, 2L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 1L);
+        assertThat(first.getMaxMillis()).isEqualTo(40_000);
         assertThat(received.get(1).getReads()).isZero();
         assertThat(received.get(1).getDurationsList()).containsOnly(0L);
     }

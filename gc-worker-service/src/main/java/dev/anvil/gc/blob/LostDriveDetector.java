@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the drives whose shards must be reconstructed elsewhere: an operator declared them lost, or they have been
- * absent for too long. If such a drive returns, its shards are garbage and are swept. The time counts from the first
- * query about an absent drive, or from the loss of its node if that was earlier. Thread-safe.
+ * Finds the drives whose shards must be reconstructed elsewhere: an operator declared them lost or replaced them, or
+ * they have been absent for too long. If such a drive returns, its shards are garbage and are swept. The time counts
+ * from the first query about an absent drive, or from the loss of its node if that was earlier. Thread-safe.
  */
 public final class LostDriveDetector {
     /** After a start of the worker, nodes that were lost long before get this time to return. */
@@ -57,13 +57,27 @@ public final class LostDriveDetector {
     /** Returns the lost drives among those that the cluster knows. */
     public Set<DriveId> lost() {
         ClusterView view = views.get();
-        return Stream.concat(view.nodesByDrive().keySet().stream(), view.lostSince().keySet().stream())
+        return Stream.of(view.nodesByDrive().keySet().stream(), view.lostSince().keySet().stream(), replaced(view))
+                .flatMap(drives -> drives)
                 .filter(this::isLost)
                 .collect(Collectors.toSet());
     }
 
     public boolean isLost(DriveId drive) {
-        return decommissioned.isDecommissioned(drive) || isAbsentForTooLong(drive);
+        return decommissioned.isDecommissioned(drive) || isAbsentForTooLong(drive) || wasReplaced(drive);
+    }
+
+    /** A new drive is in the folder of this one, so there is no reason to wait for its return. */
+    private boolean wasReplaced(DriveId drive) {
+        return isAbsent(drive)
+                && views.get().nodeOf(drive).isEmpty()
+                && replaced(views.get()).anyMatch(drive::equals);
+    }
+
+    private static Stream<DriveId> replaced(ClusterView view) {
+        return view.nodes().stream()
+                .flatMap(node -> node.drives().stream())
+                .flatMap(drive -> drive.details().replaced().stream());
     }
 
     private boolean isAbsentForTooLong(DriveId drive) {

@@ -40,6 +40,7 @@ class PlacementAuditTest {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private final Set<DriveId> declaredLost = new HashSet<>();
     private final Map<DriveId, Instant> lostSince = new HashMap<>();
+    private final Map<DriveId, DriveId> replaced = new HashMap<>();
     private final LostDriveDetector lostDrives =
             new LostDriveDetector(this::view, declaredLost::contains, ABSENCE, () -> now);
     private final PlacementAudit audit = new PlacementAudit(
@@ -170,6 +171,32 @@ class PlacementAuditTest {
     }
 
     @Test
+    void shardsOfAReplacedDriveAreRepairedAtOnce() throws InterruptedException {
+        List<DriveId> before = drives(6);
+        BlobPlacement blob = placements.add(before);
+        available.remove(before.get(2));
+        DriveId fresh =
+                drives(1).stream().filter(id -> !before.contains(id)).findAny().orElseThrow();
+        assertThat(audit.isOutdated()).isFalse();
+
+        replaced.put(fresh, before.get(2));
+
+        assertThat(audit.isOutdated()).isTrue();
+        audit.run(() -> true);
+        assertThat(placements.noted).isEqualTo(Map.of(blob.blob(), List.of(2)));
+        assertThat(audit.isOutdated()).isFalse();
+    }
+
+    @Test
+    void driveThatWasMovedToAnotherFolderIsNotLost() throws InterruptedException {
+        List<DriveId> all = drives(7);
+        placements.add(all.subList(0, 6));
+        replaced.put(all.getLast(), all.getFirst());
+
+        assertThat(audit.run(() -> true).damaged()).isZero();
+    }
+
+    @Test
     void noDriveIsAbsentBeforeTheFirstView() throws InterruptedException {
         placements.add(List.of(DriveId.create(), DriveId.create()));
         audit.run(() -> true);
@@ -211,7 +238,15 @@ class PlacementAuditTest {
             return ClusterView.EMPTY;
         }
         List<DriveView> drives = available.stream()
-                .map(id -> new DriveView(id, 1 << 30, 0, !failed.contains(id), !failed.contains(id)))
+                .map(id -> new DriveView(
+                        id,
+                        1 << 30,
+                        0,
+                        !failed.contains(id),
+                        !failed.contains(id),
+                        DriveView.UNKNOWN_DISK,
+                        new DriveView.Space(1 << 30, 0),
+                        new DriveView.Details("", "", "", Optional.ofNullable(replaced.get(id)))))
                 .toList();
         NodeView node = new NodeView(
                 NodeId.create(), NodeRole.STORAGE, new HostPort("127.0.0.1", 1), "", NodeState.UP, now, drives);

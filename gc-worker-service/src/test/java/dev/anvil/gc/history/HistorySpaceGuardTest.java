@@ -105,7 +105,8 @@ class HistorySpaceGuardTest {
                         true,
                         true,
                         DriveView.UNKNOWN_DISK,
-                        new DriveView.Space(bytes.get(1), bytes.get(2))))
+                        new DriveView.Space(bytes.get(1), bytes.get(2)),
+                        DriveView.Details.NONE))
                 .toList();
         return ClusterView.of(
                 1,

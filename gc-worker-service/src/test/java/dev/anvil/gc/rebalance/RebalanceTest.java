@@ -213,7 +213,15 @@ class RebalanceTest {
                 NodeState.UP,
                 now,
                 node.drives().stream()
-                        .map(drive -> new DriveView(drive.id(), CAPACITY, usedBytes, true, true, drive.diskId(), space))
+                        .map(drive -> new DriveView(
+                                drive.id(),
+                                CAPACITY,
+                                usedBytes,
+                                true,
+                                true,
+                                drive.diskId(),
+                                space,
+                                DriveView.Details.NONE))
                         .toList()));
     }
 

@@ -5,6 +5,8 @@ import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.GetAccessTokenRequest;
 import dev.anvil.api.v1.GetAccessTokenResponse;
+import dev.anvil.api.v1.GetIdentityRequest;
+import dev.anvil.api.v1.GetIdentityResponse;
 import dev.anvil.api.v1.HistoryServiceGrpc;
 import dev.anvil.api.v1.ListAllowedActionsRequest;
 import dev.anvil.api.v1.ObjectServiceGrpc;
@@ -119,6 +121,17 @@ public final class GatewayConnection implements AutoCloseable {
                 .withCallCredentials(credentials)
                 .withDeadlineAfter(TOKEN_DEADLINE_SECONDS, TimeUnit.SECONDS)
                 .listRequests(filter.message()));
+    }
+
+    /** The name of the user, or ROLE/SESSION for the session of a role, and its tenant. */
+    public record CallerName(String name, String tenant) {}
+
+    public CallerName callerName() {
+        GetIdentityResponse identity = AuthServiceGrpc.newBlockingStub(channel)
+                .withCallCredentials(credentials)
+                .withDeadlineAfter(TOKEN_DEADLINE_SECONDS, TimeUnit.SECONDS)
+                .getIdentity(GetIdentityRequest.getDefaultInstance());
+        return new CallerName(identity.getName(), identity.getTenant());
     }
 
     public BucketServiceClient buckets() {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -32,14 +33,58 @@ public record NodeInfo(
     /** The service with the first of these roles determines the address of the node. */
     private static final List<String> ROLES = List.of("gateway", "storage", "metadata", "membership", "gc-worker");
 
-    /** A drive of a node. The drives of a node that is not up have the state of the node. */
-    public record Drive(String driveId, String state, long capacityBytes, long usedBytes) {
+    /** The length comes first, so that drive-2 is before drive-10. */
+    private static final Comparator<Drive> BY_FOLDER =
+            Comparator.comparingInt((Drive drive) -> drive.folder().length()).thenComparing(Drive::folder);
+
+    /**
+     * A drive of a node. The drives of a node that is not up have the state of the node.
+     *
+     * @param folder the path on the machine of the node; empty if unknown, like the device
+     * @param problem why the drive is not writable, as its node reports it
+     * @param freeBytes this drive's part of the free space of its disk, without the reserve
+     * @param disk equal for drives that are folders of the same file system
+     */
+    public record Drive(
+            String driveId,
+            String folder,
+            String device,
+            String disk,
+            String state,
+            String problem,
+            long capacityBytes,
+            long usedBytes,
+            long freeBytes) {
         private static final String UNREACHABLE = "unreachable";
+        private static final Set<String> READABLE = Set.of("up", "suspect", "read-only", "draining");
 
         static Drive of(dev.anvil.membership.v1.Drive drive, boolean unreachable) {
             String usable = drive.getWritable() ? "up" : "read-only";
-            String state = !drive.getReadable() ? "down" : unreachable ? UNREACHABLE : usable;
-            return new Drive(drive.getDriveId(), state, drive.getCapacityBytes(), drive.getUsedBytes());
+            return new Drive(
+                    drive.getDriveId(),
+                    drive.getFolder(),
+                    drive.getDevice(),
+                    drive.getDiskId() == 0 ? drive.getDriveId() : Long.toHexString(drive.getDiskId()),
+                    !drive.getReadable() ? "down" : unreachable ? UNREACHABLE : usable,
+                    drive.getProblem(),
+                    drive.getCapacityBytes(),
+                    drive.getUsedBytes(),
+                    drive.getWritable() ? drive.getUsableBytes() : 0);
+        }
+
+        /** Returns the folder, or else the id. */
+        public String location() {
+            return folder.isEmpty() ? driveId : folder;
+        }
+
+        /** Returns whether the shards on the drive can be read now. */
+        public boolean isReadable() {
+            return READABLE.contains(state);
+        }
+
+        /** Returns whether the drive takes new shards. Suspect nodes usually answer again within seconds. */
+        public boolean isWritable() {
+            return state.equals("up") || state.equals("suspect");
         }
 
         /** Returns whether the node is removed or lost. */
@@ -53,7 +98,11 @@ public record NodeInfo(
         }
 
         Drive withNodeState(String nodeState) {
-            return nodeState.equals("up") ? this : new Drive(driveId, nodeState, capacityBytes, usedBytes);
+            // A running node does not hide that its drive has failed.
+            boolean keepsState = nodeState.equals("up") || (state.equals("down") && READABLE.contains(nodeState));
+            return keepsState
+                    ? this
+                    : new Drive(driveId, folder, device, disk, nodeState, problem, capacityBytes, usedBytes, freeBytes);
         }
     }
 
@@ -77,6 +126,7 @@ public record NodeInfo(
                 .orElse("down");
         List<Drive> drives = ordered.stream()
                 .flatMap(service -> service.drives().stream().map(drive -> drive.withNodeState(service.state())))
+                .sorted(BY_FOLDER)
                 .toList();
         return new NodeInfo(
                 nodeId,
@@ -93,6 +143,23 @@ public record NodeInfo(
                 drives.stream().mapToLong(Drive::capacityBytes).sum(),
                 drives.stream().mapToLong(Drive::usedBytes).sum(),
                 drives);
+    }
+
+    /** Returns the name, or else the address. */
+    public String label() {
+        return name.isEmpty() ? address : name;
+    }
+
+    /** Returns the shortest end of the folder that no other drive of this node has, such as {@code drive-3}. */
+    public String nameOf(Drive drive) {
+        String location = drive.location();
+        for (int slash = location.lastIndexOf('/'); slash > 0; slash = location.lastIndexOf('/', slash - 1)) {
+            String end = location.substring(slash);
+            if (drives.stream().filter(other -> other.location().endsWith(end)).count() == 1) {
+                return end.substring(1);
+            }
+        }
+        return location;
     }
 
     public boolean hasUnreachableDrives() {

@@ -1,5 +1,7 @@
 package dev.anvil.client;
 
+import static dev.anvil.model.RequestDurations.LIMITS_MILLIS;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,7 +12,8 @@ import java.util.List;
  *
  * @param requests the number of all requests, also of those that failed
  * @param clientErrors requests that were refused because of their content
- * @param durations the number of requests by duration, up to each of {@link #LIMITS_MILLIS} and above
+ * @param durations the number of requests by duration, up to each limit of {@code RequestDurations} and above
+ * @param maxMillis no request took longer; 0 if unknown
  * @param usedBytes the used space of the drives at the end
  */
 public record TrafficStatistics(
@@ -20,13 +23,12 @@ public record TrafficStatistics(
         long clientErrors,
         long serverErrors,
         List<Long> durations,
+        double maxMillis,
         long receivedBytes,
         long sentBytes,
         long usedBytes,
         long capacityBytes) {
     private static final Duration SAMPLE = Duration.ofSeconds(10);
-    private static final List<Long> LIMITS_MILLIS =
-            List.of(1L, 5L, 10L, 25L, 50L, 100L, 250L, 500L, 1_000L, 5_000L, 30_000L);
 
     /** Requests by kind. */
     public record Requests(long reads, long writes, long lists, long deletes, long others) {
@@ -61,6 +63,7 @@ public record TrafficStatistics(
                 sample.getClientErrors(),
                 sample.getServerErrors(),
                 sample.getDurationsList(),
+                sample.getMaxMillis(),
                 sample.getReceivedBytes(),
                 sample.getSentBytes(),
                 sample.getUsedBytes(),
@@ -83,6 +86,7 @@ public record TrafficStatistics(
                         sample.clientErrors,
                         sample.serverErrors,
                         sample.durations,
+                        sample.maxMillis,
                         sample.receivedBytes,
                         sample.sentBytes,
                         sample.usedBytes,
@@ -104,6 +108,7 @@ public record TrafficStatistics(
                 clientErrors + later.clientErrors,
                 serverErrors + later.serverErrors,
                 sums,
+                Math.max(maxMillis, later.maxMillis),
                 receivedBytes + later.receivedBytes,
                 sentBytes + later.sentBytes,
                 later.usedBytes,
@@ -112,7 +117,7 @@ public record TrafficStatistics(
 
     /**
      * Estimates the duration that the given fraction of the requests does not exceed, by interpolation between the
-     * limits. 0 if there were no requests.
+     * limits, and at most that of the slowest request. 0 if there were no requests.
      */
     public double percentileMillis(double fraction) {
         double rank = fraction * durations.stream().mapToLong(Long::longValue).sum();
@@ -121,7 +126,8 @@ public record TrafficStatistics(
             long count = durations.get(i);
             if (cumulative + count >= rank) {
                 double lower = i == 0 ? 0 : LIMITS_MILLIS.get(i - 1);
-                double upper = i < LIMITS_MILLIS.size() ? LIMITS_MILLIS.get(i) : lower;
+                double limit = i < LIMITS_MILLIS.size() ? LIMITS_MILLIS.get(i) : Math.max(lower, maxMillis);
+                double upper = maxMillis > lower ? Math.min(limit, maxMillis) : limit;
                 return lower + (upper - lower) * (rank - cumulative) / count;
             }
             cumulative += count;

@@ -3,10 +3,13 @@ package dev.anvil.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.metadata.v1.TrafficSample;
+import dev.anvil.model.RequestDurations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TrafficStatisticsTest {
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
@@ -28,6 +31,20 @@ class TrafficStatisticsTest {
         assertThat(traffic.percentileMillis(0.95)).isEqualTo(7.5);
         assertThat(traffic.percentileMillis(1)).isEqualTo(10);
         assertThat(sample(0, 0L, 0L).percentileMillis(0.99)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {3, 620, 6_200, 8_600, 11_000, 95_000})
+    void percentileOfASlowRequestIsCloseToItsDuration(long millis) {
+        TrafficSample.Builder sample = TrafficSample.newBuilder().setMaxMillis((double) millis);
+        long bucket = RequestDurations.LIMITS_MILLIS.stream()
+                .filter(limit -> limit < millis)
+                .count();
+        for (int i = 0; i <= RequestDurations.LIMITS_MILLIS.size(); i++) {
+            sample.addDurations(i == 0 ? 9 : i == bucket ? 1 : 0);
+        }
+
+        assertThat(TrafficStatistics.of(sample.build()).percentileMillis(0.99)).isBetween(0.9 * millis, 1.0 * millis);
     }
 
     @Test

@@ -99,6 +99,13 @@ public final class PlacementView {
         });
     }
 
+    /** Returns whether enough drives take new shards for a blob to be written. */
+    public boolean acceptsBlobs() {
+        return schemeForWriting()
+                .filter(scheme -> writable.size() >= scheme.writeQuorum())
+                .isPresent();
+    }
+
     /**
      * Returns the scheme for new blobs, or empty if the region has no drive. Drives that are down count, so that an
      * outage does not reduce the redundancy of new blobs.

@@ -225,28 +225,37 @@ final class PlacementTest {
     }
 
     @Test
+    void acceptsBlobsOnlyWhileEnoughDrivesTakeShards() {
+        for (int up = 0; up <= 6; up++) {
+            List<PlacementDrive> drives = new ArrayList<>();
+            for (int i = 0; i < 6; i++) {
+                drives.add(new PlacementDrive(drive(), node(), "", TERABYTE, i < up ? DriveState.UP : DriveState.DOWN));
+            }
+            assertThat(new PlacementView(drives).acceptsBlobs())
+                    .as("%d drives", up)
+                    .isEqualTo(up >= 2);
+        }
+    }
+
+    private static int toleratedNodeFailures(List<PlacementDrive> drives, RedundancyScheme scheme) {
+        return new PlacementSample(drives, scheme).toleratedFailures(PlacementDrive::node, scheme.parity());
+    }
+
+    @Test
     void computesHowManyNodesMayFail() {
         RedundancyScheme four = new RedundancyScheme(4, 2);
         RedundancyScheme eight = new RedundancyScheme(8, 4);
-        assertThat(NodeFailureTolerance.toleratedNodeFailures(cluster(1, 1, 6), four))
-                .isZero();
-        assertThat(NodeFailureTolerance.toleratedNodeFailures(cluster(1, 2, 3), four))
-                .isZero();
-        assertThat(NodeFailureTolerance.toleratedNodeFailures(cluster(1, 3, 2), four))
+        assertThat(toleratedNodeFailures(cluster(1, 1, 6), four)).isZero();
+        assertThat(toleratedNodeFailures(cluster(1, 2, 3), four)).isZero();
+        assertThat(toleratedNodeFailures(cluster(1, 3, 2), four)).isOne();
+        assertThat(toleratedNodeFailures(cluster(1, 4, 2), four)).isOne();
+        assertThat(toleratedNodeFailures(cluster(1, 6, 1), four)).isEqualTo(2);
+        assertThat(toleratedNodeFailures(cluster(1, 2, 6), eight)).isZero();
+        assertThat(toleratedNodeFailures(cluster(1, 3, 4), eight)).isOne();
+        assertThat(toleratedNodeFailures(cluster(1, 11, 2), eight)).isEqualTo(3);
+        assertThat(toleratedNodeFailures(cluster(1, 2, 1), RedundancyScheme.copies(2)))
                 .isOne();
-        assertThat(NodeFailureTolerance.toleratedNodeFailures(cluster(1, 4, 2), four))
-                .isOne();
-        assertThat(NodeFailureTolerance.toleratedNodeFailures(cluster(1, 6, 1), four))
-                .isEqualTo(2);
-        assertThat(NodeFailureTolerance.toleratedNodeFailures(cluster(1, 2, 6), eight))
-                .isZero();
-        assertThat(NodeFailureTolerance.toleratedNodeFailures(cluster(1, 3, 4), eight))
-                .isOne();
-        assertThat(NodeFailureTolerance.toleratedNodeFailures(cluster(1, 11, 2), eight))
-                .isEqualTo(3);
-        assertThat(NodeFailureTolerance.toleratedNodeFailures(cluster(1, 2, 1), RedundancyScheme.copies(2)))
-                .isOne();
-        assertThat(NodeFailureTolerance.toleratedNodeFailures(cluster(1, 1, 1), RedundancyScheme.copies(1)))
+        assertThat(toleratedNodeFailures(cluster(1, 1, 1), RedundancyScheme.copies(1)))
                 .isZero();
         // A zone with one node gets as many shards as a zone with three.
         List<PlacementDrive> lopsided = new ArrayList<>(cluster(1, 1, 6));
@@ -255,7 +264,7 @@ final class PlacementTest {
             lopsided.add(new PlacementDrive(drive(), node, "other", TERABYTE, DriveState.UP));
             lopsided.add(new PlacementDrive(drive(), node, "other", TERABYTE, DriveState.UP));
         }
-        assertThat(NodeFailureTolerance.toleratedNodeFailures(lopsided, four)).isZero();
+        assertThat(toleratedNodeFailures(lopsided, four)).isZero();
     }
 
     @Test

@@ -53,9 +53,13 @@ public final class PublicReadPolicy {
 
     private static boolean isPublic(ObjectNode policy, JsonNode statement, BucketName bucket) {
         ArrayNode alone = JSON.createArrayNode().add(statement);
+        return isPublic(policy.deepCopy().set("Statement", alone).toString(), bucket);
+    }
+
+    /** Returns whether a valid policy of the bucket allows anything to all users. */
+    public static boolean isPublic(String document, BucketName bucket) {
         try {
-            return Policy.ofBucket(policy.deepCopy().set("Statement", alone).toString(), bucket.value())
-                    .isPublic();
+            return Policy.ofBucket(document, bucket.value()).isPublic();
         } catch (MalformedPolicyException e) {
             throw new IllegalStateException("invalid policy of bucket '" + bucket + "' in the catalogue", e);
         }

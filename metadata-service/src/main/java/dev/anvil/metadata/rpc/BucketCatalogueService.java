@@ -103,8 +103,8 @@ final class BucketCatalogueService extends BucketCatalogueGrpc.BucketCatalogueIm
         Supplier<Bucket> change = request.getTenantId().isEmpty()
                 ? () -> buckets.putSetting(name, setting, document)
                 : () -> buckets.putSetting(name, read(request.getTenantId(), TenantId::parse), setting, document);
-        Bucket bucket =
-                auditIfNamed("bucket.setting", name, setting + (document == null ? " removed" : " set"), change);
+        String detail = setting + (document == null ? " removed" : request.getPublicPolicy() ? " set, public" : " set");
+        Bucket bucket = auditIfNamed("bucket.setting", name, detail, change);
         UnaryResponseSender.send(observer, BucketProtoConverter.message(bucket));
     }
 

@@ -148,6 +148,7 @@ final class RecentTrafficService extends RecentTrafficImplBase {
                 .setServerErrors(a.getServerErrors() + b.getServerErrors())
                 .setReceivedBytes(a.getReceivedBytes() + b.getReceivedBytes())
                 .setSentBytes(a.getSentBytes() + b.getSentBytes())
+                .setMaxMillis(Math.max(a.getMaxMillis(), b.getMaxMillis()))
                 .setUsedBytes(Math.max(a.getUsedBytes(), b.getUsedBytes()))
                 .setCapacityBytes(Math.max(a.getCapacityBytes(), b.getCapacityBytes()));
         for (int i = 0; i < Math.min(a.getDurationsCount(), b.getDurationsCount()); i++) {

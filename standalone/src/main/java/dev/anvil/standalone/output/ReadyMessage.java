@@ -1,7 +1,7 @@
 package dev.anvil.standalone.output;
 
 import dev.anvil.cli.instance.InvokedCommandName;
-import dev.anvil.model.RedundancyScheme;
+import dev.anvil.client.FailureTolerance;
 import dev.anvil.standalone.peer.InitialTenantCreator;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
@@ -13,7 +13,8 @@ public record ReadyMessage(
         UpSettings settings,
         Optional<InitialTenantCreator.AccessKey> accessKey,
         boolean showSecret,
-        Optional<String> console) {
+        Optional<String> console,
+        Optional<FailureTolerance> redundancy) {
     /** This line is in every message. */
     private static final String LAST_ADDRESS = "environment file  ";
 
@@ -46,7 +47,6 @@ public record ReadyMessage(
         InitialTenantCreator.AccessKey key = accessKey.get();
         String anvil = InvokedCommandName.asTyped();
         String data = settings.folder().toString();
-        RedundancyScheme scheme = RedundancyScheme.forDrives(settings.drives());
         out.printf(
                 """
 
@@ -56,7 +56,8 @@ public record ReadyMessage(
                   region                  %s
                   access key id           %s
                   secret access key       %s
-                  drives                  %d in %s: %s, %s
+                  drives                  %d in %s
+                  redundancy              %s
                   cluster                 %s
                   management              %s/actuator/health
                   environment file        %s
@@ -78,8 +79,7 @@ public record ReadyMessage(
                 showSecret ? key.secret() : "in the environment file",
                 settings.drives(),
                 settings.folder().drives(),
-                scheme,
-                tolerance(scheme),
+                redundancy.map(FailureTolerance::text).orElse("no drive is available yet"),
                 settings.cluster().listen(),
                 settings.managementUrl(),
                 settings.folder().env(),
@@ -89,13 +89,5 @@ public record ReadyMessage(
                 data,
                 settings.folder().env());
         out.flush();
-    }
-
-    private static String tolerance(RedundancyScheme scheme) {
-        return switch (scheme.parity()) {
-            case 0 -> "WARNING: the loss of the drive loses all objects; use more drives";
-            case 1 -> "survives the loss of any one";
-            default -> "survives the loss of any " + scheme.parity();
-        };
     }
 }

@@ -60,7 +60,7 @@ final class DriveMeters implements MeterBinder {
                     "Unix time of the end of the last complete scrub; 0 if there was none",
                     status -> status.scrubbed().getEpochSecond());
         }
-        Stream.concat(drives.open().stream().map(LocalDrive.Open::id), drives.unavailable().stream())
+        Stream.concat(drives.open().stream().map(LocalDrive.Open::id), drives.unavailable().keySet().stream())
                 .forEach(id -> Gauge.builder(
                                 "anvil.storage.drive.failed", drives, localDrives -> failed(localDrives, id))
                         .tag("drive", id.toString())
@@ -71,7 +71,7 @@ final class DriveMeters implements MeterBinder {
     private static double failed(LocalDrives drives, DriveId id) {
         return drives.find(id)
                 .map(drive -> drive.status().failure().isPresent() ? 1.0 : 0.0)
-                .orElseGet(() -> drives.unavailable().contains(id) ? 1.0 : Double.NaN);
+                .orElseGet(() -> drives.unavailable().containsKey(id) ? 1.0 : Double.NaN);
     }
 
     private void gauge(

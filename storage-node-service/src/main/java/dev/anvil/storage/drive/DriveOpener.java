@@ -262,6 +262,7 @@ final class DriveOpener implements AutoCloseable {
                 throw new DriveRefused("drive " + superblock.drive() + " in " + folder
                         + " is a copy of another open drive: remove one of them");
             }
+            String device = Files.getFileStore(folder).name();
             Drive drive = Drive.open(disk, superblock, settings.engine(), settings.scrub(), clock, random);
             registerForClose(folder, drive);
             drive.status()
@@ -272,7 +273,12 @@ final class DriveOpener implements AutoCloseable {
                     superblock.drive(),
                     folder,
                     drive.status().shards());
-            return new LocalDrive.Open(folder, drive, SharedFileSystemDetector.diskId(folder, node));
+            return new LocalDrive.Open(
+                    folder,
+                    drive,
+                    SharedFileSystemDetector.diskId(folder, node),
+                    device,
+                    claim.superblock().isEmpty() ? knownDrives.in(folder) : Optional.empty());
         } catch (IOException | RuntimeException e) {
             return refused(folder, knownId, e);
         }

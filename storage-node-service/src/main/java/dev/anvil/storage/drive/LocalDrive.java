@@ -13,8 +13,11 @@ public sealed interface LocalDrive {
      * An open drive, which may have failed since.
      *
      * @param diskId identifies the file system of the folder in the cluster
+     * @param device the name of that file system on this machine, such as /dev/sdc1
+     * @param replaced the drive that was in the folder before, if this one has just been created
      */
-    record Open(Path folder, Drive drive, long diskId) implements LocalDrive {
+    record Open(Path folder, Drive drive, long diskId, String device, Optional<DriveId> replaced)
+            implements LocalDrive {
         public DriveId id() {
             return drive.superblock().drive();
         }

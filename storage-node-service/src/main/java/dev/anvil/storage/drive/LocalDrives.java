@@ -3,6 +3,7 @@ package dev.anvil.storage.drive;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.storage.engine.Drive;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,15 +33,16 @@ public final class LocalDrives {
         return open(all);
     }
 
-    /** Returns the known ids of drives of this node that are not open. They still belong to the region. */
-    public List<DriveId> unavailable() {
+    /** Returns the drives of this node that are not open and whose ids are known. They still belong to the region. */
+    public Map<DriveId, LocalDrive.Refused> unavailable() {
         Map<DriveId, Drive> open = byId;
-        return all.stream()
-                .filter(LocalDrive.Refused.class::isInstance)
-                .flatMap(drive -> ((LocalDrive.Refused) drive).id().stream())
-                .filter(id -> !open.containsKey(id))
-                .distinct()
-                .toList();
+        Map<DriveId, LocalDrive.Refused> unavailable = new LinkedHashMap<>();
+        for (LocalDrive drive : all) {
+            if (drive instanceof LocalDrive.Refused refused) {
+                refused.id().filter(id -> !open.containsKey(id)).ifPresent(id -> unavailable.putIfAbsent(id, refused));
+            }
+        }
+        return unavailable;
     }
 
     /** Returns the drive if it belongs to this node and is open. */

@@ -1,5 +1,6 @@
 package dev.anvil.storage.drive;
 
+import dev.anvil.model.DriveId;
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
 import dev.anvil.runtime.membership.AnnouncementSource;
 import dev.anvil.runtime.membership.DriveView;
@@ -9,6 +10,7 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.engine.DriveStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationListener;
@@ -46,9 +48,21 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
         // Drives that cannot be opened count too, so that a broken disk does not reduce the redundancy of new objects.
         List<DriveView> views = Stream.concat(
                         drives.open().stream().map(StorageNodeAnnouncementSource::view),
-                        drives.unavailable().stream().map(id -> new DriveView(id, 0, 0, false, false)))
+                        drives.unavailable().entrySet().stream().map(drive -> view(drive.getKey(), drive.getValue())))
                 .toList();
         return Optional.of(new NodeAnnouncement(drives.node(), NodeRole.STORAGE, known, settings.zone(), views));
+    }
+
+    private static DriveView view(DriveId id, LocalDrive.Refused refused) {
+        return new DriveView(
+                id,
+                0,
+                0,
+                false,
+                false,
+                DriveView.UNKNOWN_DISK,
+                new DriveView.Space(0, 0),
+                new DriveView.Details(folder(refused), "", refused.problem(), Optional.empty()));
     }
 
     private static DriveView view(LocalDrive.Open open) {
@@ -62,6 +76,22 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                 healthy && status.usableBytes() > 0,
                 healthy,
                 open.diskId(),
-                new DriveView.Space(status.usableBytes(), Math.max(0, status.usedBytes() - status.liveBytes())));
+                new DriveView.Space(status.usableBytes(), Math.max(0, status.usedBytes() - status.liveBytes())),
+                new DriveView.Details(folder(open), open.device(), problem(status), open.replaced()));
+    }
+
+    private static String folder(LocalDrive drive) {
+        return drive.folder().toAbsolutePath().normalize().toString();
+    }
+
+    private static String problem(DriveStatus status) {
+        if (status.failure().isPresent()) {
+            // The message begins with the id of the drive, which operators do not need here.
+            return status.failure().get().replaceFirst("^drive .*? has failed: ", "");
+        }
+        return status.usableBytes() > 0
+                ? ""
+                : Stream.concat(Stream.of("the drive is full"), status.warnings().stream())
+                        .collect(Collectors.joining("; "));
     }
 }

@@ -85,7 +85,7 @@ class DriveOpenerTest {
         for (int start = 0; start < 2; start++) {
             try (DriveOpener opener = opener("disk-1", "disk-2")) {
                 LocalDrives drives = opener.openAll();
-                assertThat(drives.unavailable()).containsExactly(mounted);
+                assertThat(drives.unavailable().keySet()).containsExactly(mounted);
                 assertThat(drives.all())
                         .filteredOn(LocalDrive.Refused.class::isInstance)
                         .singleElement()
@@ -115,7 +115,7 @@ class DriveOpenerTest {
         Files.createDirectories(mountPoint.resolve("anvil"));
 
         try (DriveOpener opener = opener("disk-1", "mnt/anvil")) {
-            assertThat(opener.openAll().unavailable()).hasSize(1);
+            assertThat(opener.openAll().unavailable().keySet()).hasSize(1);
         }
 
         assertThat(mountPoint.resolve("anvil")).isDirectoryNotContaining("glob:**superblock-*");
@@ -172,7 +172,7 @@ class DriveOpenerTest {
         DriveId broken;
         try (DriveOpener opener = opener("disk-1", "disk-2", "disk-3")) {
             LocalDrives drives = opener.openAll();
-            assertThat(drives.unavailable()).isEmpty();
+            assertThat(drives.unavailable().keySet()).isEmpty();
             lost = drives.open().get(1).id();
             broken = drives.open().get(2).id();
         }
@@ -183,11 +183,11 @@ class DriveOpenerTest {
         // Starts twice, because the ids must also be remembered after a start that could not read them.
         for (int start = 0; start < 2; start++) {
             try (DriveOpener opener = opener("disk-1", "disk-2", "disk-3")) {
-                assertThat(opener.openAll().unavailable()).containsExactlyInAnyOrder(lost, broken);
+                assertThat(opener.openAll().unavailable().keySet()).containsExactlyInAnyOrder(lost, broken);
             }
         }
         try (DriveOpener opener = opener("disk-1", "disk-3")) {
-            assertThat(opener.openAll().unavailable())
+            assertThat(opener.openAll().unavailable().keySet())
                     .as("drives of removed folders are not reported")
                     .containsExactly(broken);
         }
@@ -197,7 +197,7 @@ class DriveOpenerTest {
             assertThat(drives.find(lost))
                     .as("the disk is mounted at another path")
                     .isPresent();
-            assertThat(drives.unavailable()).isEmpty();
+            assertThat(drives.unavailable().keySet()).isEmpty();
         }
     }
 
@@ -213,7 +213,7 @@ class DriveOpenerTest {
         Files.move(root.resolve("disk-2"), root.resolve("moved"));
         Files.move(root.resolve("other-1"), root.resolve("disk-2"));
         try (DriveOpener opener = opener("disk-1", "disk-2")) {
-            assertThat(opener.openAll().unavailable()).containsExactly(ours);
+            assertThat(opener.openAll().unavailable().keySet()).containsExactly(ours);
         }
     }
 

@@ -14,6 +14,8 @@ import dev.anvil.storage.v1.DriveStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,5 +106,20 @@ class DrivesAtStartIT {
                 .extracting(view -> view.id().toString(), DriveView::writable, DriveView::readable)
                 .containsExactly(tuple(kept, true, true), tuple(lost, false, false));
         assertThat(node.get("/actuator/prometheus")).contains("anvil_storage_drive_failed{drive=\"" + lost + "\"} 1.0");
+        DriveView.Details missing = announced().getLast().details();
+        assertThat(missing.folder()).isEqualTo(root.resolve("drive-2").toString());
+        assertThat(missing.problem()).contains("does not exist");
+
+        node.close();
+        node = RunningNode.start(root, 2, "--MEMBERSHIP_ADDRS=127.0.0.1:1");
+        assertThat(announced())
+                .extracting(view -> view.details().replaced().map(Object::toString))
+                .containsExactly(Optional.empty(), Optional.of(lost));
+        assertThat(announced().getLast().details().device())
+                .isEqualTo(Files.getFileStore(root).name());
+    }
+
+    private List<DriveView> announced() {
+        return node.bean(AnnouncementSource.class).describe().orElseThrow().drives();
     }
 }

@@ -23,7 +23,8 @@ final class ConsolePages implements Attack {
             "/access/policies",
             "/access/users",
             "/requests",
-            "/admin/overview",
+            "/",
+            "/admin/home/buckets",
             "/admin/cluster",
             "/admin/audit",
             "/admin/tasks");

@@ -1,6 +1,7 @@
 package dev.anvil.runtime.membership;
 
 import dev.anvil.model.DriveId;
+import java.util.Optional;
 
 /**
  * A drive as announced by its node. A drive that is not writable still serves reads.
@@ -8,7 +9,14 @@ import dev.anvil.model.DriveId;
  * @param diskId equal for drives that are folders of the same file system, or {@link #UNKNOWN_DISK}
  */
 public record DriveView(
-        DriveId id, long capacityBytes, long usedBytes, boolean writable, boolean readable, long diskId, Space space) {
+        DriveId id,
+        long capacityBytes,
+        long usedBytes,
+        boolean writable,
+        boolean readable,
+        long diskId,
+        Space space,
+        Details details) {
     public static final long UNKNOWN_DISK = 0;
 
     /**
@@ -24,6 +32,28 @@ public record DriveView(
      * @param deadBytes the part of the used bytes that compaction can free
      */
     public record Space(long usableBytes, long deadBytes) {}
+
+    /**
+     * Where the drive is and what is wrong with it. Empty texts are unknown. Long ones are cut, because they are part
+     * of every heartbeat.
+     *
+     * @param problem why the drive is not writable
+     * @param replaced the drive that was in this folder until the last start of the node
+     */
+    public record Details(String folder, String device, String problem, Optional<DriveId> replaced) {
+        public static final Details NONE = new Details("", "", "", Optional.empty());
+        private static final int MAX_CHARACTERS = 300;
+
+        public Details {
+            folder = cut(folder);
+            device = cut(device);
+            problem = cut(problem);
+        }
+
+        private static String cut(String text) {
+            return text.length() > MAX_CHARACTERS ? text.substring(0, MAX_CHARACTERS) : text;
+        }
+    }
 
     public DriveView {
         if (capacityBytes < 0 || usedBytes < 0) {
@@ -41,7 +71,8 @@ public record DriveView(
                 writable,
                 readable,
                 UNKNOWN_DISK,
-                new Space(Math.max(0, capacityBytes - usedBytes), 0));
+                new Space(Math.max(0, capacityBytes - usedBytes), 0),
+                Details.NONE);
     }
 
     /**
@@ -55,6 +86,13 @@ public record DriveView(
     /** Returns whether the drives differ only in their usage, which changes constantly and is not urgent. */
     public boolean differsOnlyInUse(DriveView other) {
         return equals(new DriveView(
-                other.id, other.capacityBytes, usedBytes, other.writable, other.readable, other.diskId, space));
+                other.id,
+                other.capacityBytes,
+                usedBytes,
+                other.writable,
+                other.readable,
+                other.diskId,
+                space,
+                other.details));
     }
 }

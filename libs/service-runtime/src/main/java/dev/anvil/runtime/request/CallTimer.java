@@ -1,5 +1,6 @@
 package dev.anvil.runtime.request;
 
+import dev.anvil.model.RequestDurations;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -26,6 +27,9 @@ public final class CallTimer implements ServerInterceptor {
     private static final Duration[] BUCKETS = Stream.of(2, 10, 50, 250, 1_000, 5_000)
             .map(millis -> Duration.ofMillis(millis))
             .toArray(Duration[]::new);
+
+    /** Calls of clients have the buckets of S3 requests, so that both can be added. */
+    private static final String PUBLIC_API = "anvil.v1.";
 
     private record Outcome(String method, Status.Code code) {}
 
@@ -59,7 +63,8 @@ public final class CallTimer implements ServerInterceptor {
                         .tag("rpc.service", String.valueOf(method.getServiceName()))
                         .tag("rpc.method", String.valueOf(method.getBareMethodName()))
                         .tag("grpc.status_code", code.name())
-                        .serviceLevelObjectives(BUCKETS)
+                        .serviceLevelObjectives(
+                                method.getFullMethodName().startsWith(PUBLIC_API) ? RequestDurations.limits() : BUCKETS)
                         .register(meters));
     }
 

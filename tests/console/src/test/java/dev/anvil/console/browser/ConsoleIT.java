@@ -190,7 +190,7 @@ class ConsoleIT {
     }
 
     private void signIn(String accessKeyId, String secret) {
-        page.navigate("/");
+        page.navigate("/buckets");
         page.getByLabel("Access key ID").fill(accessKeyId);
         page.getByLabel("Secret access key").fill(secret);
         click("Sign in");
@@ -255,7 +255,7 @@ class ConsoleIT {
     @Test
     void linkPrintedAtTheStartSignsInOnce() throws IOException {
         page.navigate(store.link());
-        assertThat(heading("Buckets")).isVisible();
+        assertThat(heading("Home")).isVisible();
         page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Sign out"))
                 .click();
         assertThat(heading("Sign in")).isVisible();
@@ -495,7 +495,8 @@ class ConsoleIT {
         assertThat(sessionCookies()).isEmpty();
         signIn();
         page.navigate("/buckets/games");
-        assertThat(page.locator(".person")).containsText(store.value("AWS_ACCESS_KEY_ID"));
+        assertThat(page.locator(".person-name"))
+                .hasAttribute("title", Pattern.compile(store.value("AWS_ACCESS_KEY_ID")));
     }
 
     /** Browsers keep a limited number of cookies for a host. */
@@ -526,7 +527,8 @@ class ConsoleIT {
         page.getByLabel("Access key ID").fill(store.value("AWS_ACCESS_KEY_ID"));
         page.getByLabel("Secret access key").fill(store.value("AWS_SECRET_ACCESS_KEY"));
         click("Sign in");
-        assertThat(page.locator(".person")).containsText(store.value("AWS_ACCESS_KEY_ID"));
+        assertThat(page.locator(".person-name"))
+                .hasAttribute("title", Pattern.compile(store.value("AWS_ACCESS_KEY_ID")));
         assertThat(page).hasURL(Pattern.compile("/buckets/puzzles\\?prefix=a/$"));
         page.navigate("/buckets");
         assertThat(link("in-foreign-account")).hasCount(0);
@@ -1158,21 +1160,49 @@ class ConsoleIT {
     }
 
     @Test
-    void administratorSeesHealthTrafficAndNodes() {
+    void administratorSeesHealthTrafficAndNodes() throws IOException {
         signIn();
-        link("Overview").click();
+        createBucket("posters");
+        createBucket("newer-than-posters");
+        page.navigate("/buckets/posters");
+        assertThat(page.locator(".person")).containsText("admin");
+        try (GatewayConnection server = store.api()) {
+            server.administration().setPublicAccess("posters", true);
+        }
+        link("Home").click();
         assertThat(heading("Everything is fine")).isVisible();
+        assertThat(page.locator(".changes li").first()).containsText("admin made posters public");
+        assertThat(page.locator(".changes time").first()).hasText(Pattern.compile("just now|ago"));
+        assertThat(page.locator(".halves a.name").first()).hasText("posters");
+        assertThat(page.evaluate("document.fonts.load('14px Inter').then(fonts => fonts.length)"))
+                .isEqualTo(1);
+        assertFreeSpaceIsThatOfTheDisk();
         assertThat(page.locator("[data-series=reads] output"))
                 .not()
                 .hasText("–", new LocatorAssertions.HasTextOptions().setTimeout(SAMPLE_MILLIS));
         assertThat(link("Grafana")).hasAttribute("href", GRAFANA);
         link("Cluster").click();
         assertThat(page.locator(".drive")).hasCount(1);
-        assertThat(page.getByText("Survives the loss of")).isVisible();
+        assertThat(page.getByText("Does not survive the loss of a disk")).isVisible();
+        page.locator(".drive").click();
+        assertThat(heading("The drive works")).isVisible();
+        assertThat(page.locator(".facts"))
+                .containsText(folder.resolve("data/drives/drive-1").toString());
+        link("Cluster").first().click();
         click("Drain");
         Locator dialog = page.getByRole(AriaRole.DIALOG);
         assertThat(dialog).containsText("anvil admin nodes drain");
-        assertThat(dialog).containsText("The other drives have 0 B of free space, which is not enough");
+        assertThat(dialog).containsText("No other node has a drive that takes shards");
+        assertThat(dialog.getByText("Drain", new Locator.GetByTextOptions().setExact(true)))
+                .isDisabled();
+    }
+
+    /** The reserve is not free, and other programs write to the disk meanwhile. */
+    private void assertFreeSpaceIsThatOfTheDisk() throws IOException {
+        String[] shown = page.locator("#free-space").innerText().split(" ", -1);
+        double bytes = Double.parseDouble(shown[0]) * Math.pow(1_024, "BKMGTP".indexOf(shown[1].charAt(0)));
+        long free = Files.getFileStore(folder).getUsableSpace();
+        assertThat(bytes).isBetween(0.98 * free - (4L << 30), 1.02 * free + (1L << 30));
     }
 
     @Test
@@ -1214,9 +1244,10 @@ class ConsoleIT {
                 .isVisible();
         link("Audit log").click();
         page.getByLabel("Search").fill("research/analyst");
-        assertThat(page.locator("#entries tbody tr")).hasCount(1);
+        assertThat(page.locator("#entries li")).hasCount(1);
+        link("Cluster").click();
         link("Tasks").click();
-        assertThat(heading("Tasks")).isVisible();
+        assertThat(page.getByLabel("State")).isVisible();
     }
 
     /** Returns the access key and the secret. */
@@ -1278,6 +1309,7 @@ class ConsoleIT {
         signIn();
         createBucket("originals");
         upload("june.txt", "Hello");
+        link("Cluster").click();
         link("Second site").click();
         assertThat(heading("No bucket is replicated")).isVisible();
         click("Replicate a bucket");
@@ -1296,6 +1328,7 @@ class ConsoleIT {
 
         page.navigate("/buckets/copies");
         assertThat(link("june.txt")).isVisible();
+        link("Cluster").click();
         link("Second site").click();
         click("Stop the replication of originals");
         click("Delete");
@@ -1314,8 +1347,10 @@ class ConsoleIT {
         AppCredentials user = createUser("without-role", "default", "*|*");
         context.clearCookies();
         signIn(user.clientId(), user.clientSecret());
-        assertThat(link("Overview")).hasCount(0);
-        page.navigate("/admin/overview");
+        assertThat(link("Home")).hasCount(0);
+        page.navigate("/");
+        assertThat(heading("Buckets")).isVisible();
+        page.navigate("/admin/cluster");
         assertThat(heading("You do not have permission")).isVisible();
     }
 

@@ -108,13 +108,20 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
                     "/requests",
                     page -> assertThat(page.locator(".request-table")).isVisible()),
             page("request-denied", "/requests?status=DENIED&user=ada", load("Why?")),
-            page("overview", "/admin/overview"),
+            page("home", "/"),
             page("cluster", "/admin/cluster"),
+            page("cluster-drive", "/admin/cluster", page -> {
+                page.locator(".drive").first().click();
+                assertThat(page.getByText("How to replace it")).isVisible();
+            }),
             page("cluster-drain", "/admin/cluster", click("Drain")),
             page("cluster-add-node", "/admin/cluster", click("Add a node")),
             page("tasks", "/admin/tasks"),
             page("tasks-failed", "/admin/tasks?state=dead-letter"),
-            page("audit-log", "/admin/audit"),
+            page(
+                    "audit-log",
+                    "/admin/audit",
+                    page -> page.locator(".audit summary").first().click()),
             page("not-found", "/buckets/no-such-bucket"));
 
     static final List<ConsolePage> WITHOUT_SESSION =

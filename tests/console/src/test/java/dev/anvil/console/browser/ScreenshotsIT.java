@@ -44,7 +44,7 @@ class ScreenshotsIT {
         try (BrowserContext context = browser.newContext()) {
             Page page = context.newPage();
             page.navigate(store.link());
-            page.waitForURL("**/buckets");
+            page.waitForURL(store.console() + "/");
             new SampleData(page, store.console()).create();
             session = context.storageState();
         }
@@ -63,7 +63,7 @@ class ScreenshotsIT {
                 .setColorScheme(theme)
                 .setIsMobile(phone)
                 .setHasTouch(phone)
-                .setViewportSize(phone ? 375 : 1280, phone ? 740 : 800));
+                .setViewportSize(phone ? 390 : 1440, phone ? 844 : 900));
     }
 
     @Test
@@ -71,7 +71,7 @@ class ScreenshotsIT {
         try (BrowserContext context = context(ColorScheme.LIGHT, false)) {
             Page page = context.newPage();
             document("objects-selected", page, 680, "console-objects.png");
-            document("cluster", page, 560, "console-cluster.png");
+            document("cluster", page, 680, "console-cluster.png");
         }
     }
 

@@ -92,6 +92,11 @@ public final class MembershipProtoConverter {
                 .setDiskId(drive.diskId())
                 .setUsableBytes(drive.space().usableBytes())
                 .setDeadBytes(drive.space().deadBytes())
+                .setFolder(drive.details().folder())
+                .setDevice(drive.details().device())
+                .setProblem(drive.details().problem())
+                .setReplacedDriveId(
+                        drive.details().replaced().map(DriveId::toString).orElse(""))
                 .build();
     }
 
@@ -107,7 +112,14 @@ public final class MembershipProtoConverter {
                 drive.getWritable(),
                 drive.getReadable(),
                 drive.getDiskId(),
-                new DriveView.Space(usableBytes, drive.getDeadBytes()));
+                new DriveView.Space(usableBytes, drive.getDeadBytes()),
+                new DriveView.Details(
+                        drive.getFolder(),
+                        drive.getDevice(),
+                        drive.getProblem(),
+                        Optional.of(drive.getReplacedDriveId())
+                                .filter(id -> !id.isEmpty())
+                                .map(DriveId::parse)));
     }
 
     public static Role role(NodeRole role) {

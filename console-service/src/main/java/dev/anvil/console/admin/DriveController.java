@@ -1,0 +1,101 @@
+package dev.anvil.console.admin;
+
+import dev.anvil.client.AdminServiceClient;
+import dev.anvil.client.DriveShardCount;
+import dev.anvil.client.FailureTolerance;
+import dev.anvil.client.NodeInfo;
+import dev.anvil.console.page.ProblemException;
+import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.session.ConsoleSession;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** One drive: where it is, what is wrong with it, what is at risk, and how to replace it. */
+@Controller
+final class DriveController {
+    private final SignedInGatewayClient client;
+    private final InstantSource clock;
+
+    private record Located(NodeInfo node, NodeInfo.Drive drive) {}
+
+    DriveController(SignedInGatewayClient client, InstantSource clock) {
+        this.client = client;
+        this.clock = clock;
+    }
+
+    @GetMapping("/admin/cluster/drives/{id}")
+    String drive(@PathVariable String id, ConsoleSession session, Model model) {
+        List<NodeInfo> nodes =
+                ClusterController.members(client.administration(session).clusterView());
+        Located found = find(nodes, id)
+                .orElseThrow(() -> new ProblemException(
+                        HttpStatus.NOT_FOUND,
+                        "The drive is unknown",
+                        "It may have been replaced. Cluster lists the present drives."));
+        model.addAttribute("node", found.node());
+        model.addAttribute("drive", found.drive());
+        model.addAttribute("name", found.node().nameOf(found.drive()));
+        model.addAttribute(
+                "sharing",
+                nodes.stream()
+                        .flatMap(node -> node.drives().stream())
+                        .filter(other -> other.disk().equals(found.drive().disk())
+                                && !other.driveId().equals(id))
+                        .count());
+        model.addAttribute("redundancy", FailureTolerance.of(nodes).orElse(null));
+        return "admin/drive";
+    }
+
+    /**
+     * The shards that are still to be restored. Counting them reads the metadata of all objects, so only the page of a
+     * missing drive asks for it. The parameters are those of {@link ProgressEstimate}.
+     */
+    @GetMapping("/admin/cluster/drives/{id}/repair")
+    String repair(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "0") long since,
+            @RequestParam(defaultValue = "0") long first,
+            ConsoleSession session,
+            Model model) {
+        AdminServiceClient server = client.administration(session);
+        List<NodeInfo> nodes = ClusterController.members(server.clusterView());
+        Optional<Located> missing =
+                find(nodes, id).filter(found -> !found.drive().isReadable());
+        if (missing.isEmpty()) {
+            return "admin/progress :: driveChanged";
+        }
+        long left = server.nodeShards(missing.get().node().nodeId()).stream()
+                .filter(count -> count.driveId().equals(id))
+                .mapToLong(DriveShardCount::shards)
+                .sum();
+        long writable = nodes.stream()
+                .flatMap(node -> node.drives().stream())
+                .filter(NodeInfo.Drive::isWritable)
+                .count();
+        // The wait before the first repair says nothing about the speed.
+        model.addAttribute("shards", ProgressEstimate.of(clock.instant(), left == first ? 0 : since, first, left));
+        model.addAttribute("writable", writable);
+        model.addAttribute(
+                "needed",
+                FailureTolerance.of(nodes)
+                        .map(tolerance -> tolerance.scheme().shards())
+                        .orElse(1));
+        return "admin/progress :: driveRepair";
+    }
+
+    /** A drive that was moved may be listed for its former node, too. */
+    private static Optional<Located> find(List<NodeInfo> nodes, String id) {
+        return nodes.stream()
+                .flatMap(node -> node.drives().stream()
+                        .filter(drive -> drive.driveId().equals(id))
+                        .map(drive -> new Located(node, drive)))
+                .reduce((one, other) -> one.drive().isReadable() ? one : other);
+    }
+}
