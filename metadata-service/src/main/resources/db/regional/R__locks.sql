@@ -5,7 +5,7 @@
 -- statement. Every function that services call therefore asks for generic plans over indexes, and the functions that it
 -- calls are planned under the same settings.
 --
--- A function that refuses a request returns the reason in `outcome`, a name of ErrorReason, and has changed nothing.
+-- A function that refuses a request returns the reason in `outcome`, a name of RefusalReason, and has changed nothing.
 -- Those that are called rarely use `refuse` instead.
 
 -- Ends the transaction with a reason, which is a name of RefusalReason, and a message for the client.

@@ -1,12 +1,12 @@
 package dev.anvil.gateway.content;
 
 import dev.anvil.blob.BlobIoStatistics;
+import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.blob.ShardFailure;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Locale;
-import java.util.function.ToDoubleFunction;
 
 /** Metrics of reading and writing blobs. */
 final class BlobMeters implements MeterBinder {
@@ -18,23 +18,15 @@ final class BlobMeters implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        count(
-                registry,
-                "anvil.blob.reads.degraded",
-                "Reads that reconstructed data from parity",
-                BlobIoStatistics::degradedReads);
-        count(registry, "anvil.blob.reads.unreadable", "Reads with missing shards", BlobIoStatistics::unreadable);
+        count(registry, "anvil.blob.reads.degraded", "Reads that reconstructed data from parity", Event.DEGRADED_READ);
+        count(registry, "anvil.blob.reads.unreadable", "Reads with missing shards", Event.UNREADABLE_BLOB);
         count(
                 registry,
                 "anvil.blob.reads.hedged",
                 "Additional shards that were read because others were slow",
-                BlobIoStatistics::hedges);
-        count(
-                registry,
-                "anvil.blob.writes.narrow",
-                "Blobs written with a scheme for fewer drives",
-                BlobIoStatistics::narrowWrites);
-        count(registry, "anvil.blob.writes.missing", "Shards that were not written", BlobIoStatistics::missingShards);
+                Event.HEDGED_SHARD);
+        count(registry, "anvil.blob.writes.narrow", "Blobs written with a scheme for fewer drives", Event.NARROW_WRITE);
+        count(registry, "anvil.blob.writes.missing", "Shards that were not written", Event.MISSING_SHARD);
         for (ShardFailure failure : ShardFailure.values()) {
             FunctionCounter.builder("anvil.blob.damages", statistics, counters -> counters.damages(failure))
                     .description("Shards that could not be read")
@@ -43,9 +35,8 @@ final class BlobMeters implements MeterBinder {
         }
     }
 
-    private void count(
-            MeterRegistry registry, String name, String description, ToDoubleFunction<BlobIoStatistics> value) {
-        FunctionCounter.builder(name, statistics, value)
+    private void count(MeterRegistry registry, String name, String description, Event event) {
+        FunctionCounter.builder(name, statistics, counters -> counters.count(event))
                 .description(description)
                 .register(registry);
     }

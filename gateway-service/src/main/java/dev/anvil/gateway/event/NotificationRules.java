@@ -87,9 +87,7 @@ public record NotificationRules(List<NotificationRule> rules) {
                         .map(String::strip)
                         .filter(id -> !id.isEmpty())
                         .orElseGet(() -> UUID.randomUUID().toString()),
-                element.text(arnElement)
-                        .map(String::strip)
-                        .orElseThrow(() -> new S3ErrorException(S3ErrorCode.MALFORMED_XML)),
+                element.requiredText(arnElement),
                 events,
                 prefix,
                 suffix);

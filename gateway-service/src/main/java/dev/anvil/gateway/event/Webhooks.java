@@ -3,7 +3,6 @@ package dev.anvil.gateway.event;
 import dev.anvil.gateway.event.EventSettings.Webhook;
 import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSettings;
-import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.Optional;
@@ -52,11 +51,10 @@ public final class Webhooks {
                         .map(Webhook::name)
                         .distinct()
                         .toList();
-                throw new S3ErrorException(
-                                S3ErrorCode.INVALID_ARGUMENT,
-                                "Unable to validate the following destination configurations. The webhooks of this store are: "
-                                        + (names.isEmpty() ? "none" : String.join(", ", names)))
-                        .with("ArgumentName", rule.arn());
+                throw S3ErrorException.invalidArgument(
+                        "Unable to validate the following destination configurations. The webhooks of this store are: "
+                                + (names.isEmpty() ? "none" : String.join(", ", names)),
+                        rule.arn());
             }
         }
     }

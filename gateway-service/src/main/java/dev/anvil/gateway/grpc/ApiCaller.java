@@ -19,6 +19,7 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Context;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
 /**
  * The authenticated caller, with the scopes that restrict its token.
@@ -81,11 +82,7 @@ record ApiCaller(
 
     /** Returns the caller of the current call. */
     static ApiCaller current() {
-        ApiCaller caller = KEY.get();
-        if (caller == null) {
-            throw new IllegalStateException("a gRPC method has no authorization check");
-        }
-        return caller;
+        return Objects.requireNonNull(KEY.get(), "a gRPC method has no authorization check");
     }
 
     /** Returns whether both the app's policies and the token's scopes allow the action. */

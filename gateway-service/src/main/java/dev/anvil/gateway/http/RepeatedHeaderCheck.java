@@ -1,6 +1,5 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.RequestHeaders;
 import java.util.Set;
@@ -22,9 +21,7 @@ final class RepeatedHeaderCheck {
                     && !name.startsWith(USER_METADATA)
                     && !LISTS.contains(name)
                     && headers.all(name).size() > 1) {
-                throw new S3ErrorException(
-                                S3ErrorCode.INVALID_ARGUMENT, "The header '" + name + "' must not be repeated.")
-                        .with("ArgumentName", name);
+                throw S3ErrorException.invalidArgument("The header '" + name + "' must not be repeated.", name);
             }
         }
     }

@@ -47,11 +47,6 @@ public final class WebIdentityVerifier {
     private final boolean anyAudience;
     private final InstantSource clock;
 
-    WebIdentityVerifier(
-            AccountOidcProviderSource providers, TokenSignatureVerifier signatureVerifier, InstantSource clock) {
-        this(providers, signatureVerifier, false, clock);
-    }
-
     /** @param anyAudience whether providers without client ids accept tokens for any audience */
     WebIdentityVerifier(
             AccountOidcProviderSource providers,

@@ -8,7 +8,6 @@ import dev.anvil.metadata.v1.CheckDatabasesResponse;
 import dev.anvil.metadata.v1.DatabaseState;
 import dev.anvil.runtime.background.BackgroundTask;
 import io.grpc.Channel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Optional;
@@ -72,11 +71,8 @@ final class GrpcCatalogueAvailability implements CatalogueAvailability {
                     .findFirst()
                     .map(name -> "the " + name + " database is not reachable from metadata-service");
         } catch (StatusRuntimeException e) {
-            // An older replica does not implement this method, but its response proves that it is running.
-            return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
-                    ? Optional.empty()
-                    : Optional.of("metadata-service is not reachable: "
-                            + e.getStatus().getCode());
+            return Optional.of(
+                    "metadata-service is not reachable: " + e.getStatus().getCode());
         }
     }
 

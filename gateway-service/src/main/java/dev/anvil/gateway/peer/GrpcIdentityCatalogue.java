@@ -2,22 +2,26 @@ package dev.anvil.gateway.peer;
 
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.gateway.catalogue.IdentityCatalogue;
+import dev.anvil.gateway.catalogue.Role;
+import dev.anvil.gateway.catalogue.RoleSource;
 import dev.anvil.metadata.v1.IamRequest;
 import dev.anvil.metadata.v1.IamResponse;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc.IdentityCatalogueBlockingStub;
 import dev.anvil.metadata.v1.LookUpIdentityRequest;
 import dev.anvil.metadata.v1.LookUpPolicyRequest;
+import dev.anvil.metadata.v1.LookUpRoleRequest;
 import dev.anvil.metadata.v1.PolicyReferencesRequest;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.TenantId;
 import io.grpc.Channel;
+import java.time.Duration;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** Executes actions of IAM in the metadata service. */
+/** Executes actions of IAM in the metadata service, and looks up identities and roles. */
 @Component
-final class GrpcIdentityCatalogue implements IdentityCatalogue {
+final class GrpcIdentityCatalogue implements IdentityCatalogue, RoleSource {
     private final IdentityCatalogueBlockingStub stub;
 
     GrpcIdentityCatalogue(Channel channel) {
@@ -75,5 +79,31 @@ final class GrpcIdentityCatalogue implements IdentityCatalogue {
                         .setVersion(version)
                         .build()))
                 .map(dev.anvil.metadata.v1.PolicyDocument::getDocument);
+    }
+
+    @Override
+    public Optional<Role> find(String roleId) {
+        return find(LookUpRoleRequest.newBuilder().setRoleId(roleId).build());
+    }
+
+    @Override
+    public Optional<Role> findByArn(String arn) {
+        return find(LookUpRoleRequest.newBuilder().setArn(arn).build());
+    }
+
+    private Optional<Role> find(LookUpRoleRequest request) {
+        return CatalogueCallExecutor.find(() -> stub.lookUpRole(request)).map(GrpcIdentityCatalogue::role);
+    }
+
+    private static Role role(dev.anvil.metadata.v1.Role message) {
+        return new Role(
+                message.getRoleId(),
+                message.getArn(),
+                message.getName(),
+                TenantProtoConverter.tenant(message.getTenant()),
+                message.getTrustPolicy(),
+                Duration.ofSeconds(message.getMaxSessionSeconds()),
+                PolicyProtoConverter.documents(message.getPolicies()),
+                PolicyProtoConverter.tags(message.getTagsList()));
     }
 }

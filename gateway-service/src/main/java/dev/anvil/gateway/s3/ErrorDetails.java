@@ -22,20 +22,15 @@ record ErrorDetails(
             "x-amz-if-match-size");
 
     static ErrorDetails of(S3Request request) {
-        return switch (request) {
-            case S3Request.OfAccount accountRequest -> new ErrorDetails(accountRequest.context(), null, null);
-            case S3Request.OfNewBucket newBucketRequest ->
-                new ErrorDetails(
-                        newBucketRequest.context(), newBucketRequest.name().value(), null);
-            case S3Request.OfBucket bucketRequest ->
-                new ErrorDetails(
-                        bucketRequest.context(), bucketRequest.bucket().name().value(), null);
-            case S3Request.OfObject objectRequest ->
-                new ErrorDetails(
-                        objectRequest.context(),
-                        objectRequest.bucket().name().value(),
-                        objectRequest.key().value());
+        String bucket = switch (request) {
+            case S3Request.OfAccount _ -> null;
+            case S3Request.OfNewBucket created -> created.name().value();
+            case S3Request.WithBucket target -> target.bucket().name().value();
         };
+        return new ErrorDetails(
+                request.context(),
+                bucket,
+                request instanceof S3Request.OfObject object ? object.key().value() : null);
     }
 
     /** Does not replace existing elements. */

@@ -11,17 +11,8 @@ public final class ExpectedBucketOwnerCheck {
     private ExpectedBucketOwnerCheck() {}
 
     public static void require(S3Request request) {
-        switch (request) {
-            case S3Request.OfAccount _ -> {
-                // Requests without a bucket have no owner to verify.
-            }
-            case S3Request.OfNewBucket _ -> {
-                // The caller will own the new bucket.
-            }
-            case S3Request.OfBucket bucketRequest ->
-                require(bucketRequest.context(), bucketRequest.bucket(), "x-amz-expected-bucket-owner");
-            case S3Request.OfObject objectRequest ->
-                require(objectRequest.context(), objectRequest.bucket(), "x-amz-expected-bucket-owner");
+        if (request instanceof S3Request.WithBucket target) {
+            require(request.context(), target.bucket(), "x-amz-expected-bucket-owner");
         }
     }
 

@@ -12,6 +12,11 @@ import dev.anvil.model.ObjectKey;
 public sealed interface S3Request {
     S3RequestContext context();
 
+    /** A request for an existing bucket or one of its objects. */
+    sealed interface WithBucket extends S3Request {
+        Bucket bucket();
+    }
+
     /** A request without a bucket. */
     record OfAccount(S3RequestContext context) implements S3Request {}
 
@@ -19,10 +24,10 @@ public sealed interface S3Request {
     record OfNewBucket(S3RequestContext context, BucketName name) implements S3Request {}
 
     /** A request for an existing bucket. */
-    record OfBucket(S3RequestContext context, Bucket bucket) implements S3Request {}
+    record OfBucket(S3RequestContext context, Bucket bucket) implements WithBucket {}
 
     /** A request for an object, which may not exist, in an existing bucket. */
-    record OfObject(S3RequestContext context, Bucket bucket, ObjectKey key) implements S3Request {
+    record OfObject(S3RequestContext context, Bucket bucket, ObjectKey key) implements WithBucket {
         public Resource.OfObject resource() {
             return new Resource.OfObject(bucket, key);
         }

@@ -9,6 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,17 @@ public record S3Response(int status, List<Header> headers, Body body) {
 
     public static String httpDate(Instant value) {
         return HTTP_DATE.format(value);
+    }
+
+    public S3Response withStatus(int replacement) {
+        return new S3Response(replacement, headers, body);
+    }
+
+    public Optional<String> firstHeader(String name) {
+        return headers.stream()
+                .filter(header -> header.name().equalsIgnoreCase(name))
+                .map(Header::value)
+                .findFirst();
     }
 
     public S3Response xml(Consumer<XmlWriter> document) {

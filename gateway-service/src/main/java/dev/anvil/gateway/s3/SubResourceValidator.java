@@ -1,5 +1,7 @@
 package dev.anvil.gateway.s3;
 
+import static dev.anvil.s3.error.S3ErrorException.invalidArgument;
+
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.Method;
@@ -57,7 +59,7 @@ record SubResourceValidator(S3Operation operation, RequestTarget target, boolean
                 if (!parameter.value().isEmpty()
                         && CREATES_VERSION.contains(operation)
                         && !(isReplica && TAKES_REPLICAS.contains(operation))) {
-                    throw invalid("This operation does not accept a version-id.", name, parameter.value());
+                    throw invalidArgument("This operation does not accept a version-id.", name, parameter.value());
                 }
             } else if (changesWholeResource()
                     && parameter.value().isEmpty()
@@ -75,7 +77,7 @@ record SubResourceValidator(S3Operation operation, RequestTarget target, boolean
     private static void refuseOtherCase(String name, String value) {
         for (String known : SELECT_A_PART_OF_AN_OBJECT) {
             if (known.equalsIgnoreCase(name) && !known.equals(name)) {
-                throw invalid("The parameter '" + name + "' must be written '" + known + "'.", name, value);
+                throw invalidArgument("The parameter '" + name + "' must be written '" + known + "'.", name, value);
             }
         }
     }
@@ -105,7 +107,7 @@ record SubResourceValidator(S3Operation operation, RequestTarget target, boolean
 
     private S3ErrorException unexpectedParameter(String name, String value, Parameters parameters) {
         if (!operation.route().hasNoParameters()) {
-            return invalid(
+            return invalidArgument(
                     "Conflicting query string parameters: "
                             + String.join(", ", operation.route().parameters()) + ", " + name,
                     "ResourceType",
@@ -120,16 +122,10 @@ record SubResourceValidator(S3Operation operation, RequestTarget target, boolean
                 .filter(required -> !parameters.contains(required))
                 .findFirst();
         return missing.map(required ->
-                        invalid("This operation does not accept " + name + " without " + required, name, value))
+                        invalidArgument("This operation does not accept " + name + " without " + required, name, value))
                 .orElseGet(() -> new S3ErrorException(S3ErrorCode.METHOD_NOT_ALLOWED)
                         .with("Method", operation.method().name())
                         .with("ResourceType", name.toUpperCase(Locale.ROOT)));
-    }
-
-    private static S3ErrorException invalid(String message, String argument, String value) {
-        return new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, message)
-                .with("ArgumentName", argument)
-                .with("ArgumentValue", value);
     }
 
     private static Set<String> subResourcesOf(ResourceLevel level) {

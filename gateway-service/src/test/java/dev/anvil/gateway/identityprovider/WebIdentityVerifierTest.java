@@ -78,6 +78,7 @@ class WebIdentityVerifierTest {
         return new WebIdentityVerifier(
                 name -> name.equals(arn) ? Optional.of(provider) : Optional.empty(),
                 new TokenSignatureVerifier(documents, interval),
+                false,
                 () -> NOW);
     }
 
@@ -154,7 +155,10 @@ class WebIdentityVerifierTest {
     void providerWithoutClientIdsAcceptsNoToken() {
         AccountOidcProvider provider = new AccountOidcProvider(arn, issuer.url(), List.of());
         WebIdentityVerifier verifier = new WebIdentityVerifier(
-                _ -> Optional.of(provider), new TokenSignatureVerifier(documents, Duration.ofSeconds(30)), () -> NOW);
+                _ -> Optional.of(provider),
+                new TokenSignatureVerifier(documents, Duration.ofSeconds(30)),
+                false,
+                () -> NOW);
         assertRefused(verifier, issuer.sign(claims().build()), INVALID_TOKEN, "not among the client ids");
     }
 

@@ -13,11 +13,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Reports the corrupt shards of this worker's drives, so that they are repaired. Runs apart from the
  * {@link PlacementAudit}, which can take hours.
  */
+@Component
 final class CorruptShardReporter {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptShardReporter.class);
 
@@ -38,11 +40,11 @@ final class CorruptShardReporter {
     CorruptShardReporter(
             ShardPlacementClient placements,
             ShardDamageClient damageClient,
-            Supplier<Set<DriveId>> ownDrives,
+            Supplier<Set<DriveId>> assignedDrives,
             InstantSource clock) {
         this.placements = placements;
         this.damageClient = damageClient;
-        this.ownDrives = ownDrives;
+        this.ownDrives = assignedDrives;
         this.clock = clock;
     }
 

@@ -2,7 +2,6 @@ package dev.anvil.gc.audit;
 
 import dev.anvil.gc.blob.DrivesDeclaredLost;
 import dev.anvil.gc.blob.LostDriveDetector;
-import dev.anvil.gc.sweep.AssignedDrives;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -10,7 +9,6 @@ import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.membership.NodeRole;
-import dev.anvil.runtime.membership.NodeState;
 import java.time.InstantSource;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,13 +29,7 @@ class PlacementAuditConfiguration {
     }
 
     @Bean
-    BackgroundTask corruptShardReports(
-            ShardPlacementClient placements,
-            ShardDamageClient damageClient,
-            AssignedDrives drives,
-            PlacementAuditSettings settings,
-            InstantSource clock) {
-        CorruptShardReporter reporter = new CorruptShardReporter(placements, damageClient, drives, clock);
+    BackgroundTask corruptShardReports(CorruptShardReporter reporter, PlacementAuditSettings settings) {
         return BackgroundTask.every(settings.askEvery(), "corrupt-shard-reports", reporter::reportCorruptShards);
     }
 
@@ -66,8 +58,7 @@ class PlacementAuditConfiguration {
     }
 
     private static Set<DriveId> writable(ClusterView view) {
-        return view.nodes(NodeRole.STORAGE).stream()
-                .filter(node -> node.state() == NodeState.UP)
+        return view.up(NodeRole.STORAGE)
                 .flatMap(node -> node.drives().stream())
                 .filter(DriveView::writable)
                 .map(DriveView::id)

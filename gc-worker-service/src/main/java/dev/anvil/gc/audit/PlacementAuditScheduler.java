@@ -3,13 +3,9 @@ package dev.anvil.gc.audit;
 import dev.anvil.gc.lease.LeaseLostException;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.membership.ClusterView;
-import dev.anvil.runtime.membership.NodeRole;
-import dev.anvil.runtime.membership.NodeState;
-import dev.anvil.runtime.membership.NodeView;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,7 +58,7 @@ final class PlacementAuditScheduler {
         boolean driveWasLost = audit.isOutdated();
         if (driveWasLost || !now.isBefore(auditDue)) {
             auditDue = now.plus(settings.every());
-            if (isFirstWorker()) {
+            if (views.get().isFirstWorker(self)) {
                 runAudit();
             }
         }
@@ -88,14 +84,5 @@ final class PlacementAuditScheduler {
             auditDue = clock.instant().plus(retry);
             LOG.warn("Audit failed; next attempt in {}", retry, e);
         }
-    }
-
-    private boolean isFirstWorker() {
-        return views.get().nodes(NodeRole.GC_WORKER).stream()
-                .filter(node -> node.state() == NodeState.UP)
-                .map(NodeView::id)
-                .min(Comparator.comparing(NodeId::toString))
-                .filter(self::equals)
-                .isPresent();
     }
 }

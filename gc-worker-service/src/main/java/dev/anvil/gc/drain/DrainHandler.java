@@ -19,11 +19,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Moves all shards off a drive. It repeatedly scans all live blobs until a scan finds none with a shard on the drive.
  * Shards that cannot be moved are tried again later. An interrupted scan starts again and skips what has been moved.
  */
+@Component
 final class DrainHandler implements TaskHandler {
     private static final Logger LOG = LoggerFactory.getLogger(DrainHandler.class);
 
@@ -37,13 +39,13 @@ final class DrainHandler implements TaskHandler {
     DrainHandler(
             ShardPlacementClient placements,
             ShardMover move,
-            Supplier<Set<DriveId>> draining,
+            Supplier<Set<DriveId>> drainingDrives,
             DrainSettings settings,
             RetryDelay retryDelay,
             InstantSource clock) {
         this.placements = placements;
         this.move = move;
-        this.draining = draining;
+        this.draining = drainingDrives;
         this.settings = settings;
         this.retryDelay = retryDelay;
         this.clock = clock;

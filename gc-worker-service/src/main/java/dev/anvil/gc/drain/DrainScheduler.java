@@ -1,6 +1,7 @@
 package dev.anvil.gc.drain;
 
 import dev.anvil.model.DriveId;
+import dev.anvil.runtime.background.BackgroundTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -10,12 +11,17 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
 
 /**
  * Ensures that there is a task for every drive that must be drained. Every worker does this, since a repeated request
  * only restarts a drain that has failed permanently. The operator's request is stored in membership, so it survives
  * restarts of workers and the queue.
  */
+@Component
+@EnableConfigurationProperties(DrainSettings.class)
 final class DrainScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(DrainScheduler.class);
 
@@ -26,8 +32,11 @@ final class DrainScheduler {
     private final Map<DriveId, Instant> due = new HashMap<>();
 
     DrainScheduler(
-            Supplier<Set<DriveId>> draining, DrainTaskCreator tasks, DrainSettings settings, InstantSource clock) {
-        this.draining = draining;
+            Supplier<Set<DriveId>> drainingDrives,
+            DrainTaskCreator tasks,
+            DrainSettings settings,
+            InstantSource clock) {
+        this.draining = drainingDrives;
         this.tasks = tasks;
         this.settings = settings;
         this.clock = clock;
@@ -49,5 +58,10 @@ final class DrainScheduler {
                 due.put(drive, now.plus(Duration.ofSeconds(10)));
             }
         }
+    }
+
+    @Bean
+    BackgroundTask drainRequestTask() {
+        return BackgroundTask.every(settings.every(), "drain-requests", this::requestDueDrains);
     }
 }

@@ -9,11 +9,13 @@ import dev.anvil.runtime.membership.NodeView;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
 
 /**
  * The drives that an operator wants to drain, according to membership. A drained node that is down is treated as down;
  * its drives are drained when they return.
  */
+@Component
 final class DrainingDrives implements Supplier<Set<DriveId>> {
     private final Supplier<ClusterView> views;
 

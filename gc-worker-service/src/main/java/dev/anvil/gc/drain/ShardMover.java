@@ -15,8 +15,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.springframework.stereotype.Component;
 
 /** Moves the shard of one blob off a drive. */
+@Component
 final class ShardMover {
     /** The number of target drives that one run tries for a shard. */
     private static final int MAX_TARGETS = 3;

@@ -11,18 +11,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
 
 /**
  * Deletes the oldest history so that a share of the space remains free. The space is what Anvil uses plus what it could
  * still use, so files of other programs on the same file system do not make it appear scarce. Only the worker with the
  * lowest id does this.
  */
+@Component
+@EnableConfigurationProperties(HistorySpaceSettings.class)
 final class HistorySpaceGuard implements BackgroundTask.Work {
     private static final Logger LOG = LoggerFactory.getLogger(HistorySpaceGuard.class);
     private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -50,12 +54,12 @@ final class HistorySpaceGuard implements BackgroundTask.Work {
             HistoryClient history,
             NodeId self,
             Supplier<ClusterView> views,
-            Duration reclaimDelay,
+            HistorySpaceSettings settings,
             InstantSource clock) {
         this.history = history;
         this.self = self;
         this.views = views;
-        this.untilFree = reclaimDelay.plus(REPORTING_DELAY);
+        this.untilFree = settings.reclaimDelay().plus(REPORTING_DELAY);
         this.clock = clock;
     }
 
@@ -64,7 +68,7 @@ final class HistorySpaceGuard implements BackgroundTask.Work {
         Instant now = clock.instant();
         pending.removeIf(dropped -> dropped.until().isBefore(now));
         ClusterView view = views.get();
-        if (view.settling() || !isResponsible(view)) {
+        if (view.settling() || !view.isFirstWorker(self)) {
             return PAUSE;
         }
         long bytes = (long) (missingBytes(view) / OVERHEAD)
@@ -80,15 +84,6 @@ final class HistorySpaceGuard implements BackgroundTask.Work {
         LOG.warn(
                 "The oldest history was deleted, because the drives have little free space: {} bytes", dropped.bytes());
         return dropped.exhausted() || dropped.bytes() >= bytes ? PAUSE : Duration.ofMillis(1);
-    }
-
-    private boolean isResponsible(ClusterView view) {
-        return view.nodes(NodeRole.GC_WORKER).stream()
-                .filter(node -> node.state() == NodeState.UP)
-                .map(NodeView::id)
-                .min(Comparator.comparing(NodeId::value))
-                .filter(self::equals)
-                .isPresent();
     }
 
     /**
@@ -116,5 +111,10 @@ final class HistorySpaceGuard implements BackgroundTask.Work {
     private static double missingBytes(NodeView node, DriveView drive) {
         long missing = -drive.freeBytesAbove(DriveView.SCARCE_SHARE);
         return (double) (node.state() == NodeState.UP ? missing : Math.min(0, missing));
+    }
+
+    @Bean
+    BackgroundTask historySpaceTask() {
+        return new BackgroundTask("history-space", this);
     }
 }

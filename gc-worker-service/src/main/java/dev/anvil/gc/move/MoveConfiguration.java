@@ -3,6 +3,7 @@ package dev.anvil.gc.move;
 import dev.anvil.blob.BlobIoFactory;
 import dev.anvil.gc.audit.ShardPlacementClient;
 import dev.anvil.gc.blob.BlobCatalogue;
+import dev.anvil.gc.blob.HealthyTargetDriveSelector;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
@@ -11,9 +12,11 @@ import java.util.List;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(MoveSettings.class)
+@Import(HealthyTargetDriveSelector.class)
 class MoveConfiguration {
     @Bean
     BlobMover blobMover(

@@ -4,6 +4,7 @@ import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.peer.BlobProtoConverter;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
+import dev.anvil.gc.audit.ShardPlacementClient;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc.BlobCatalogueBlockingStub;
@@ -11,7 +12,12 @@ import dev.anvil.metadata.v1.ClassifyShardsRequest;
 import dev.anvil.metadata.v1.DeletedShards;
 import dev.anvil.metadata.v1.ForgetShardsRequest;
 import dev.anvil.metadata.v1.ListLiveBlobsRequest;
+import dev.anvil.metadata.v1.ListPlacementsRequest;
+import dev.anvil.metadata.v1.ListPlacementsResponse;
 import dev.anvil.metadata.v1.LookUpBlobsRequest;
+import dev.anvil.metadata.v1.NoteBrokenShardsRequest;
+import dev.anvil.metadata.v1.NoteDamageRequest;
+import dev.anvil.metadata.v1.NoteSeenEpochRequest;
 import dev.anvil.metadata.v1.ReplaceShardsRequest;
 import dev.anvil.metadata.v1.SwapShardRequest;
 import dev.anvil.model.BlobId;
@@ -28,12 +34,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /** Accesses the regional catalogue through the metadata service. */
 @Component
-final class GrpcBlobCatalogue implements BlobCatalogue {
+final class GrpcBlobCatalogue implements BlobCatalogue, ShardPlacementClient {
     private final BlobCatalogueBlockingStub stub;
 
     GrpcBlobCatalogue(Channel channel) {
@@ -143,5 +150,48 @@ final class GrpcBlobCatalogue implements BlobCatalogue {
                     "the metadata service reported garbage shards that were not in the request");
         }
         return garbage;
+    }
+
+    @Override
+    public Page page(Optional<BlobId> after, int limit) {
+        ListPlacementsRequest.Builder request =
+                ListPlacementsRequest.newBuilder().setLimit(limit);
+        after.ifPresent(blob -> request.setAfter(IdBytesConverter.of(blob)));
+        ListPlacementsResponse response = CatalogueCallExecutor.callOnce(() -> stub.listPlacements(request.build()));
+        return new Page(
+                response.getBlobsList().stream()
+                        .map(BlobProtoConverter::placement)
+                        .toList(),
+                response.getMore());
+    }
+
+    @Override
+    public void noteDamage(BlobId blob, List<Integer> slots, String reason) {
+        NoteDamageRequest request = NoteDamageRequest.newBuilder()
+                .setBlobId(IdBytesConverter.of(blob))
+                .addAllSlots(slots)
+                .setReason(reason)
+                .build();
+        var _ = CatalogueCallExecutor.callOnce(() -> stub.noteDamage(request));
+    }
+
+    @Override
+    public int noteBroken(DriveId drive, List<ShardId> shards, String reason) {
+        NoteBrokenShardsRequest request = NoteBrokenShardsRequest.newBuilder()
+                .setDriveId(drive.toString())
+                .addAllShardIds(IdBytesConverter.ofShards(shards))
+                .setReason(reason)
+                .build();
+        return CatalogueCallExecutor.callOnce(
+                () -> stub.noteBrokenShards(request).getNoted());
+    }
+
+    @Override
+    public void noteSeenEpoch(DriveId drive, long epoch) {
+        NoteSeenEpochRequest request = NoteSeenEpochRequest.newBuilder()
+                .setDriveId(drive.toString())
+                .setEpoch(epoch)
+                .build();
+        var _ = CatalogueCallExecutor.callOnce(() -> stub.noteSeenEpoch(request));
     }
 }

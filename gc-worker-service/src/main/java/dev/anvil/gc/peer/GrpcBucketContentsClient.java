@@ -1,5 +1,7 @@
 package dev.anvil.gc.peer;
 
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.emptyIfNotFound;
+
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCatalogue;
@@ -22,16 +24,16 @@ import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
-import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
 
 /** Accesses the contents of buckets through the metadata service. */
+@Component
 final class GrpcBucketContentsClient implements BucketContentsClient {
     private static final String LIFECYCLE = "lifecycle";
 
@@ -49,7 +51,7 @@ final class GrpcBucketContentsClient implements BucketContentsClient {
     public Optional<BucketLifecycle> find(String name) {
         LookUpBucketRequest request =
                 LookUpBucketRequest.newBuilder().setName(name).build();
-        return emptyIfNotFound(() -> CatalogueCallExecutor.callWithRetries(() -> buckets.lookUpBucket(request)))
+        return CatalogueCallExecutor.find(() -> buckets.lookUpBucket(request))
                 .map(GrpcBucketContentsClient::bucketLifecycle);
     }
 
@@ -94,16 +96,5 @@ final class GrpcBucketContentsClient implements BucketContentsClient {
             uploads.abort(upload);
             return upload;
         });
-    }
-
-    private static <T> Optional<T> emptyIfNotFound(Supplier<T> call) {
-        try {
-            return Optional.of(call.get());
-        } catch (ServiceFailure e) {
-            if (e.kind() == ServiceFailure.Kind.NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw e;
-        }
     }
 }

@@ -22,8 +22,10 @@ import io.grpc.Channel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
 
 /** Accesses the state of the rebalancing through the metadata service. */
+@Component
 final class GrpcRebalancingClient implements RebalancingClient {
     private final RebalancingCatalogueBlockingStub stub;
     private final RecentTrafficBlockingStub traffic;

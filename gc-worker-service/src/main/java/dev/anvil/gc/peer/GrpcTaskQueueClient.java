@@ -22,17 +22,19 @@ import io.grpc.Channel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.springframework.stereotype.Component;
 
 /** Accesses the task queue through the metadata service. */
+@Component
 final class GrpcTaskQueueClient implements TaskQueueClient, DrainTaskCreator {
     private final TaskQueueBlockingStub stub;
     private final NodeId worker;
     private final RegionName region;
 
-    GrpcTaskQueueClient(Channel channel, NodeId worker, RegionName region) {
+    GrpcTaskQueueClient(Channel channel, NodeId worker, WorkerCatalogueSettings settings) {
         this.stub = TaskQueueGrpc.newBlockingStub(channel);
         this.worker = worker;
-        this.region = region;
+        this.region = settings.regionName();
     }
 
     @Override

@@ -15,8 +15,6 @@ import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
 import dev.anvil.erasure.ErasureCoderFactory;
 import dev.anvil.gc.audit.DrivesInUseReporter;
 import dev.anvil.gc.blob.DrivesDeclaredLost;
-import dev.anvil.gc.expire.BucketContentsClient;
-import dev.anvil.gc.rebalance.RebalancingClient;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.ClusterView;
@@ -36,10 +34,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Creates the clients of the other services. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({WorkerCatalogueSettings.class, ErasureCoderSettings.class})
+@Import({GrpcObjectCatalogue.class, GrpcUploadCatalogue.class, CatalogueStampCache.class})
 class WorkerPeerConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerPeerConfiguration.class);
     /** Deletions must not rely on an outdated epoch. Without a recent one the worker does nothing. */
@@ -57,29 +57,8 @@ class WorkerPeerConfiguration {
     }
 
     @Bean
-    GrpcTaskQueueClient taskQueue(ManagedChannel metadataChannel, NodeId workerId, WorkerCatalogueSettings settings) {
-        return new GrpcTaskQueueClient(metadataChannel, workerId, settings.regionName());
-    }
-
-    @Bean
-    RebalancingClient rebalancing(ManagedChannel metadataChannel, GrpcTaskQueueClient taskQueue) {
-        return new GrpcRebalancingClient(metadataChannel, taskQueue);
-    }
-
-    @Bean
-    BucketContentsClient bucketContents(ManagedChannel metadataChannel) {
-        return new GrpcBucketContentsClient(
-                metadataChannel, new GrpcObjectCatalogue(metadataChannel), new GrpcUploadCatalogue(metadataChannel));
-    }
-
-    @Bean
     DrivesInUseReporter lostDriveReporter(MembershipLink membership, ServiceChannelFactory channels) {
         return new GrpcUsedDrivesReporter(membership::connectedTo, channels::open);
-    }
-
-    @Bean
-    CatalogueStampCache catalogueStamp(ManagedChannel metadataChannel, InstantSource clock) {
-        return new CatalogueStampCache(metadataChannel, clock);
     }
 
     @Bean
@@ -147,7 +126,10 @@ class WorkerPeerConfiguration {
 
     @Bean
     MeterBinder repairMeters(BlobIoFactory blobs) {
-        return registry -> FunctionCounter.builder("anvil.repair.shards", blobs.statistics(), BlobIoStatistics::rebuilt)
+        return registry -> FunctionCounter.builder(
+                        "anvil.repair.shards",
+                        blobs.statistics(),
+                        statistics -> statistics.count(BlobIoStatistics.Event.REBUILT_SHARD))
                 .description("Reconstructed shards")
                 .register(registry);
     }

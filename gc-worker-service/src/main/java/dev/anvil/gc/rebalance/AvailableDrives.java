@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
 
 /** The drives that rebalancing uses: the readable ones of nodes that are up. */
+@Component
 final class AvailableDrives implements Supplier<List<RebalanceDrive>> {
     /** Replaced shards stay for days. Rebalancing must stop well before their space would be taken from the history. */
     private static final double MIN_FREE_SHARE = DriveView.SCARCE_SHARE + 0.05;

@@ -1,12 +1,8 @@
 package dev.anvil.gc.rebalance;
 
-import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.lease.UrgentWork;
-import dev.anvil.gc.move.BlobMover;
 import dev.anvil.runtime.background.BackgroundTask;
-import dev.anvil.runtime.membership.MembershipLink;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -20,30 +16,8 @@ class RebalanceConfiguration {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
     @Bean
-    RebalanceHandler rebalanceHandler(
-            BlobCatalogue blobs,
-            RebalancingClient catalogue,
-            BlobMover mover,
-            MembershipLink membership,
-            UrgentWork urgentWork,
-            RebalanceSettings settings,
-            MeterRegistry meters,
-            InstantSource clock) {
-        return new RebalanceHandler(
-                blobs,
-                catalogue,
-                mover,
-                new AvailableDrives(membership::current),
-                new Pace(catalogue, urgentWork::isRunning, settings.share(), clock, Thread::sleep),
-                settings,
-                new RebalanceMeters(meters),
-                clock);
-    }
-
-    @Bean
-    RebalanceScheduler rebalanceScheduler(
-            MembershipLink membership, RebalancingClient catalogue, RebalanceSettings settings, InstantSource clock) {
-        return new RebalanceScheduler(new AvailableDrives(membership::current), catalogue, settings, clock);
+    Pace pace(RebalancingClient catalogue, UrgentWork urgentWork, RebalanceSettings settings, InstantSource clock) {
+        return new Pace(catalogue, urgentWork::isRunning, settings.share(), clock, Thread::sleep);
     }
 
     @Bean

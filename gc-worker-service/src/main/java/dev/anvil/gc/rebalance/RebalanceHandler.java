@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Rebalances one range of blobs in rounds, until a round moves nothing. A round first adds up the bytes of the range on
@@ -41,6 +42,7 @@ import org.slf4j.LoggerFactory;
  * <p>The loads come from the catalogue and not from the drives, whose used space still includes replaced shards. The
  * task keeps nothing but these sums in memory, so an interrupted task starts again and skips what has been moved.
  */
+@Component
 final class RebalanceHandler implements TaskHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RebalanceHandler.class);
 

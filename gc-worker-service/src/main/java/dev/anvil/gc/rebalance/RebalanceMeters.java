@@ -2,8 +2,10 @@ package dev.anvil.gc.rebalance;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import org.springframework.stereotype.Component;
 
 /** Counts the work of the rebalancing. */
+@Component
 final class RebalanceMeters {
     private final Counter movedBytes;
     private final Counter rewrittenBytes;

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
 
 /**
  * Starts a pass when the drives have changed or the last pass is old, and ensures that each of its ranges has a task.
  * Every worker does this, since the catalogue starts only one pass and the queue does not duplicate tasks.
  */
+@Component
 final class RebalanceScheduler {
     /** With fewer blobs per drive, random differences within a range would cause moves that the whole does not need. */
     private static final long RANGE_BLOBS_PER_DRIVE = 10_000;

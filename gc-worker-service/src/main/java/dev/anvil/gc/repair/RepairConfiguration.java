@@ -2,10 +2,9 @@ package dev.anvil.gc.repair;
 
 import dev.anvil.blob.BlobRepairer;
 import dev.anvil.gc.blob.BlobCatalogue;
-import dev.anvil.gc.blob.HealthyTargetDriveSelector;
 import dev.anvil.gc.blob.LostDriveDetector;
+import dev.anvil.gc.blob.TargetDriveSelector;
 import dev.anvil.gc.lease.RetryDelay;
-import dev.anvil.runtime.membership.MembershipLink;
 import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -17,17 +16,10 @@ class RepairConfiguration {
             BlobCatalogue catalogue,
             BlobRepairer repairer,
             ShardCheck check,
-            MembershipLink membership,
+            TargetDriveSelector targets,
             LostDriveDetector lostDrives,
             RetryDelay retryDelay,
             InstantSource clock) {
-        return new RepairHandler(
-                catalogue,
-                repairer,
-                check,
-                new HealthyTargetDriveSelector(membership::current),
-                lostDrives::isLost,
-                retryDelay,
-                clock);
+        return new RepairHandler(catalogue, repairer, check, targets, lostDrives::isLost, retryDelay, clock);
     }
 }

@@ -5,7 +5,6 @@ import dev.anvil.model.NodeId;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
-import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -33,15 +32,9 @@ public final class AssignedDrives implements Supplier<Set<DriveId>> {
     @Override
     public Set<DriveId> get() {
         ClusterView view = views.get();
-        List<NodeId> workers = view.nodes(NodeRole.GC_WORKER).stream()
-                .filter(node -> node.state() == NodeState.UP)
-                .map(NodeView::id)
-                .toList();
+        List<NodeId> workers = view.up(NodeRole.GC_WORKER).map(NodeView::id).toList();
         Set<DriveId> own = new HashSet<>();
-        for (NodeView node : view.nodes(NodeRole.STORAGE)) {
-            if (node.state() != NodeState.UP) {
-                continue;
-            }
+        for (NodeView node : view.up(NodeRole.STORAGE).toList()) {
             for (DriveView drive : node.drives()) {
                 workers.stream()
                         .max(Comparator.comparingLong(worker -> affinity(worker, drive.id())))

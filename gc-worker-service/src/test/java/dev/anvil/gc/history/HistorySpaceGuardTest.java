@@ -92,7 +92,8 @@ class HistorySpaceGuardTest {
             requested.add(bytes);
             return new HistoryClient.Dropped(bytes, false);
         };
-        return new HistorySpaceGuard(history, worker, () -> view, Duration.ofSeconds(30), () -> now);
+        return new HistorySpaceGuard(
+                history, worker, () -> view, new HistorySpaceSettings(Duration.ofSeconds(30)), () -> now);
     }
 
     private static ClusterView view(String drives) {

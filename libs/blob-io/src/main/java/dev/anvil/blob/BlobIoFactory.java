@@ -21,7 +21,7 @@ public final class BlobIoFactory {
             BlobIoSettings settings,
             BufferPool buffers,
             InstantSource clock) {
-        SharedReadComponents reading = new SharedReadComponents(
+        SharedComponents shared = new SharedComponents(
                 drives,
                 coding,
                 settings,
@@ -30,11 +30,10 @@ public final class BlobIoFactory {
                 new HedgeBudget(),
                 new SlowDrives(),
                 statistics);
-        SharedWriteComponents writing = new SharedWriteComponents(drives, coding, settings, buffers, statistics);
-        this.writer = new BlobWriter(writing);
-        this.reader = new BlobReader(reading);
-        this.repairer = new StripedRepairer(reading, clock);
-        this.rewriter = new StripedRewriter(reader, writer, writing, clock);
+        this.writer = new BlobWriter(shared);
+        this.reader = new BlobReader(shared);
+        this.repairer = new StripedRepairer(shared, clock);
+        this.rewriter = new StripedRewriter(reader, writer, shared, clock);
     }
 
     public BlobWriter writer() {

@@ -1,5 +1,6 @@
 package dev.anvil.blob;
 
+import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.erasure.UnitPositions;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ByteRange;
@@ -8,9 +9,9 @@ import java.nio.ByteBuffer;
 
 /** Reads blobs, even if some of their shards are missing. {@link StripeReader} provides the stripes. Thread-safe. */
 public final class BlobReader {
-    private final SharedReadComponents context;
+    private final SharedComponents context;
 
-    BlobReader(SharedReadComponents context) {
+    BlobReader(SharedComponents context) {
         this.context = context;
     }
 
@@ -42,7 +43,7 @@ public final class BlobReader {
                 Stripe stripe = source.next();
                 if (!degraded && !stripe.present().containsAll(wanted)) {
                     degraded = true;
-                    context.statistics().countDegradedRead();
+                    context.statistics().add(Event.DEGRADED_READ, 1);
                 }
                 if (blob.scheme().isCopies()) {
                     sendCopy(stripe, stripes, range, sink);

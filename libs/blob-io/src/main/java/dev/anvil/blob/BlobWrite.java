@@ -1,5 +1,6 @@
 package dev.anvil.blob;
 
+import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.erasure.ErasureCoder;
 import dev.anvil.erasure.UnitBuffer;
 import dev.anvil.model.BlobId;
@@ -27,7 +28,7 @@ import java.util.Set;
  * remains failed, and the write continues as long as the quorum can be reached.
  */
 final class BlobWrite implements AutoCloseable {
-    private final SharedWriteComponents context;
+    private final SharedComponents context;
     private final BlobId blob;
     private final RedundancyScheme scheme;
     private final List<DriveId> drives;
@@ -51,12 +52,7 @@ final class BlobWrite implements AutoCloseable {
     private boolean started;
     private boolean ended;
 
-    BlobWrite(
-            SharedWriteComponents context,
-            BlobId blob,
-            RedundancyScheme scheme,
-            List<DriveId> drives,
-            int firstAttempt) {
+    BlobWrite(SharedComponents context, BlobId blob, RedundancyScheme scheme, List<DriveId> drives, int firstAttempt) {
         this.context = context;
         this.blob = blob;
         this.scheme = scheme;
@@ -219,7 +215,7 @@ final class BlobWrite implements AutoCloseable {
                 shards.put(slot.index(), slot.placement());
             }
         }
-        context.statistics().countMissingShards(slots.size() - shards.size());
+        context.statistics().add(Event.MISSING_SHARD, slots.size() - shards.size());
         return new BlobLayout(blob, length, scheme, context.settings().unitBytes(), shards);
     }
 

@@ -1,5 +1,6 @@
 package dev.anvil.blob;
 
+import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -20,9 +21,9 @@ public final class BlobWriter {
     /** The first shard number of a second attempt, above all numbers that the first may have used. */
     private static final int SECOND_ATTEMPT = RetryableShardWrite.MAX_ATTEMPTS;
 
-    private final SharedWriteComponents context;
+    private final SharedComponents context;
 
-    BlobWriter(SharedWriteComponents context) {
+    BlobWriter(SharedComponents context) {
         this.context = context;
     }
 
@@ -61,13 +62,13 @@ public final class BlobWriter {
         int firstBytes = Math.min(context.settings().smallBytes() + 1, stripeBytes);
         byte[] data = context.buffers().acquire(firstBytes);
         try {
-            int count = fill(body, data, 0, firstBytes);
+            int count = body.readNBytes(data, 0, firstBytes);
             if (count == firstBytes && count < stripeBytes) {
                 byte[] first = data;
                 data = context.buffers().acquire(stripeBytes);
                 System.arraycopy(first, 0, data, 0, count);
                 context.buffers().release(first);
-                count = fill(body, data, count, stripeBytes);
+                count += body.readNBytes(data, count, stripeBytes - count);
             }
             // If so, the array contains the whole body, and the write can be repeated.
             boolean singleStripe = count < stripeBytes;
@@ -78,7 +79,7 @@ public final class BlobWriter {
                 // A short stripe is the last one and is sealed in the same message.
                 write.writeStripe(data, count, count < stripeBytes);
                 while (count == stripeBytes) {
-                    count = fill(body, data, 0, stripeBytes);
+                    count = body.readNBytes(data, 0, stripeBytes);
                     write.writeStripe(data, count, count < stripeBytes);
                 }
                 return write.finish();
@@ -88,7 +89,7 @@ public final class BlobWriter {
                 if (attempt > 0 || !singleStripe || smallerScheme.equals(scheme)) {
                     throw e;
                 }
-                context.statistics().countNarrowWrite();
+                context.statistics().add(Event.NARROW_WRITE, 1);
                 LOG.info(
                         "Blob written with a smaller scheme: {}, {} instead of {}: {}",
                         blob,
@@ -128,17 +129,5 @@ public final class BlobWriter {
                     blob.blob(),
                     e.getMessage());
         }
-    }
-
-    private static int fill(InputStream body, byte[] array, int filled, int length) throws IOException {
-        int count = filled;
-        while (count < length) {
-            int read = body.read(array, count, length - count);
-            if (read < 0) {
-                break;
-            }
-            count += read;
-        }
-        return count;
     }
 }

@@ -7,6 +7,7 @@ import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -28,7 +29,7 @@ final class RetryableShardWrite {
     /** A blob has a limited number of shard ids, and this many consecutive failures have a common cause. */
     static final int MAX_ATTEMPTS = 16;
 
-    private final SharedWriteComponents context;
+    private final SharedComponents context;
     private final BlobId blob;
     private final int index;
     private final int maxAttempt;
@@ -41,7 +42,7 @@ final class RetryableShardWrite {
     private @Nullable CompletableFuture<Void> sealing;
 
     RetryableShardWrite(
-            SharedWriteComponents context,
+            SharedComponents context,
             BlobId blob,
             int index,
             int firstAttempt,
@@ -82,11 +83,7 @@ final class RetryableShardWrite {
     }
 
     ShardPlacement placement() {
-        ShardPlacement current = placement;
-        if (current == null) {
-            throw new IllegalStateException("slot " + index + " has no drive yet");
-        }
-        return current;
+        return Objects.requireNonNull(placement, "the slot has no drive yet");
     }
 
     String driveName() {
@@ -190,10 +187,6 @@ final class RetryableShardWrite {
     }
 
     private ShardWriter writer() {
-        ShardWriter opened = writer;
-        if (opened == null) {
-            throw new IllegalStateException("slot " + index + " is not open");
-        }
-        return opened;
+        return Objects.requireNonNull(writer, "the slot is not open");
     }
 }

@@ -30,7 +30,7 @@ final class ShardSource {
             @Nullable FetchedShardUnit unit,
             @Nullable ShardException failure) {}
 
-    private final SharedReadComponents context;
+    private final SharedComponents context;
     private final int slot;
     private final ShardPlacement shard;
     private final Consumer<Arrival> arrivals;
@@ -43,7 +43,7 @@ final class ShardSource {
     private int unrequested;
     private long startedNanos;
 
-    ShardSource(SharedReadComponents context, int slot, ShardPlacement shard, Consumer<Arrival> arrivals) {
+    ShardSource(SharedComponents context, int slot, ShardPlacement shard, Consumer<Arrival> arrivals) {
         this.context = context;
         this.slot = slot;
         this.shard = shard;

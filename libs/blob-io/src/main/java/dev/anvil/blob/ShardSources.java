@@ -16,10 +16,7 @@ final class ShardSources {
     private final List<ShardSource> all = new ArrayList<>();
 
     ShardSources(
-            SharedReadComponents context,
-            BlobLayout blob,
-            UnitPositions excluded,
-            Consumer<ShardSource.Arrival> arrivals) {
+            SharedComponents context, BlobLayout blob, UnitPositions excluded, Consumer<ShardSource.Arrival> arrivals) {
         for (int slot = 0; slot < blob.scheme().shards(); slot++) {
             ShardPlacement shard = blob.shards().get(slot);
             if (shard != null && !excluded.contains(slot)) {

@@ -1,5 +1,6 @@
 package dev.anvil.blob;
 
+import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.erasure.UnitPositions;
 import dev.anvil.model.BlobLayout;
 import java.time.Duration;
@@ -21,7 +22,7 @@ final class StripeReader implements AutoCloseable {
     /** How many times the state of drives is checked again during the timeout for drives that are down. */
     private static final int DOWN_CHECKS = 4;
 
-    private final SharedReadComponents context;
+    private final SharedComponents context;
     private final BlobLayout blob;
     private final StripeLayout stripes;
     private final UnitPositions wanted;
@@ -42,7 +43,7 @@ final class StripeReader implements AutoCloseable {
      * @param excluded slots that must not be read
      */
     StripeReader(
-            SharedReadComponents context,
+            SharedComponents context,
             BlobLayout blob,
             int firstStripe,
             int end,
@@ -104,7 +105,7 @@ final class StripeReader implements AutoCloseable {
         if (!isComplete(sources.active())) {
             requested.forEach(source -> start(source, stripe));
         } else if (context.hedgeBudget().tryAcquire(requested.size() - insteadOfSlowDrives(requested, stripe))) {
-            context.statistics().countHedges(requested.size());
+            context.statistics().add(Event.HEDGED_SHARD, requested.size());
             requested.forEach(source -> start(source, stripe));
         }
         return !reserves.isEmpty();
@@ -137,7 +138,7 @@ final class StripeReader implements AutoCloseable {
         long nextDownCheck = waitStart + downTimeout.toNanos();
         while (!isComplete(sources.received(stripe))) {
             if (!isComplete(sources.active())) {
-                context.statistics().countUnreadableBlob();
+                context.statistics().add(Event.UNREADABLE_BLOB, 1);
                 throw new TooFewShardsException(blob, sources.active().size(), damages);
             }
             long wakeUp = Math.min(Math.min(nextHedge, nextDownCheck), deadline);

@@ -1,5 +1,6 @@
 package dev.anvil.blob;
 
+import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.erasure.ErasureCoder;
 import dev.anvil.erasure.UnitBuffer;
 import dev.anvil.erasure.UnitPositions;
@@ -15,10 +16,10 @@ import java.util.concurrent.TimeoutException;
 
 /** Reconstructs a shard from any {@code k} others, or copies it if it only moves, one stripe at a time. */
 final class StripedRepairer implements BlobRepairer {
-    private final SharedReadComponents context;
+    private final SharedComponents context;
     private final InstantSource clock;
 
-    StripedRepairer(SharedReadComponents context, InstantSource clock) {
+    StripedRepairer(SharedComponents context, InstantSource clock) {
         this.context = context;
         this.clock = clock;
     }
@@ -57,7 +58,7 @@ final class StripedRepairer implements BlobRepairer {
                 new StripeReader(context, blob, 0, StripeLayout.of(blob).count(), wanted, excluded, damage)) {
             awaitDurable(copyInto(writer, blob, slot, source));
             durable = true;
-            context.statistics().countRebuiltShard();
+            context.statistics().add(Event.REBUILT_SHARD, 1);
             return newShard;
         } finally {
             if (!durable) {

@@ -45,8 +45,6 @@ enum AuthenticationMechanism {
     }
 
     private static S3ErrorException invalidArgument(String message, String authorization) {
-        return new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, message)
-                .with("ArgumentName", "Authorization")
-                .with("ArgumentValue", authorization);
+        return S3ErrorException.invalidArgument(message, "Authorization", authorization);
     }
 }

@@ -79,13 +79,12 @@ final class ContentSha256HeaderParser {
                     .with("Header", HEADER);
         }
         if (!isSha256(value)) {
-            throw new S3ErrorException(
-                            S3ErrorCode.INVALID_ARGUMENT,
-                            "x-amz-content-sha256 must be UNSIGNED-PAYLOAD, STREAMING-UNSIGNED-PAYLOAD-TRAILER,"
-                                    + " STREAMING-AWS4-HMAC-SHA256-PAYLOAD, STREAMING-AWS4-HMAC-SHA256-PAYLOAD-TRAILER or"
-                                    + " a valid sha256 value.")
-                    .with("ArgumentName", HEADER)
-                    .with("ArgumentValue", value);
+            throw S3ErrorException.invalidArgument(
+                    "x-amz-content-sha256 must be UNSIGNED-PAYLOAD, STREAMING-UNSIGNED-PAYLOAD-TRAILER,"
+                            + " STREAMING-AWS4-HMAC-SHA256-PAYLOAD, STREAMING-AWS4-HMAC-SHA256-PAYLOAD-TRAILER or"
+                            + " a valid sha256 value.",
+                    HEADER,
+                    value);
         }
         return new PayloadVerification.WholeHash(value);
     }

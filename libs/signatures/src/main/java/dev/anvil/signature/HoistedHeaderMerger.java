@@ -1,6 +1,5 @@
 package dev.anvil.signature;
 
-import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.Parameters.Parameter;
 import dev.anvil.s3.http.RequestHeaders;
@@ -99,18 +98,16 @@ final class HoistedHeaderMerger {
     private static void requireNoControlCharacters(String name, String value) {
         for (int i = 0; i < value.length(); i++) {
             if (Character.isISOControl(value.charAt(i)) && value.charAt(i) != '\t') {
-                throw new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, "The parameter contains a control character.")
-                        .with("ArgumentName", name);
+                throw S3ErrorException.invalidArgument("The parameter contains a control character.", name);
             }
         }
     }
 
     private static S3ErrorException conflictingValues(String name, String value) {
-        return new S3ErrorException(
-                        S3ErrorCode.INVALID_ARGUMENT,
-                        "The URL and the request have different values of '" + name + "'. Send the value of the"
-                                + " URL, or omit the header.")
-                .with("ArgumentName", name)
-                .with("ArgumentValue", value);
+        return S3ErrorException.invalidArgument(
+                "The URL and the request have different values of '" + name + "'. Send the value of the"
+                        + " URL, or omit the header.",
+                name,
+                value);
     }
 }

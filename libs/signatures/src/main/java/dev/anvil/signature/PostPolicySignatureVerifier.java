@@ -70,12 +70,11 @@ public final class PostPolicySignatureVerifier<O> {
     private static String required(Map<String, String> fields, String name) {
         String value = fields.get(name);
         if (value == null || value.isEmpty()) {
-            throw new S3ErrorException(
-                            S3ErrorCode.INVALID_ARGUMENT,
-                            "Bucket POST must contain a field named '" + name
-                                    + "'.  If it is specified, please check the order of the" + " fields.")
-                    .with("ArgumentName", name)
-                    .with("ArgumentValue", "");
+            throw S3ErrorException.invalidArgument(
+                    "Bucket POST must contain a field named '" + name
+                            + "'.  If it is specified, please check the order of the" + " fields.",
+                    name,
+                    "");
         }
         return value;
     }

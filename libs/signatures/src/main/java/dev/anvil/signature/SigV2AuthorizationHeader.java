@@ -16,11 +16,10 @@ record SigV2AuthorizationHeader(String accessKeyId, String signature, Instant da
         String credential = authorization.substring(SCHEME.length()).strip();
         int colon = credential.indexOf(':');
         if (colon <= 0 || colon == credential.length() - 1) {
-            throw new S3ErrorException(
-                            S3ErrorCode.INVALID_ARGUMENT,
-                            "AWS authorization header is invalid.  Expected AwsAccessKeyId:signature")
-                    .with("ArgumentName", "Authorization")
-                    .with("ArgumentValue", authorization);
+            throw S3ErrorException.invalidArgument(
+                    "AWS authorization header is invalid.  Expected AwsAccessKeyId:signature",
+                    "Authorization",
+                    authorization);
         }
         return new SigV2AuthorizationHeader(
                 credential.substring(0, colon), credential.substring(colon + 1), date(headers));

@@ -3,7 +3,7 @@ package dev.anvil.metadata.admin;
 import dev.anvil.metadata.app.AppName;
 import dev.anvil.metadata.app.Apps;
 import dev.anvil.metadata.app.NewApp;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
 import dev.anvil.metadata.tenant.TenantName;
@@ -17,13 +17,11 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.stereotype.Component;
 
 /**
  * Creates the tenant {@code default} and its app {@code admin} once, even if several services start at the same time.
  */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 @EnableConfigurationProperties(FirstAdminSettings.class)
 final class FirstAdminCreator {
     private static final Logger LOG = LoggerFactory.getLogger(FirstAdminCreator.class);

@@ -2,8 +2,8 @@ package dev.anvil.metadata.app;
 
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.change.ChangeNotifier;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.AccessKeys;
 import dev.anvil.metadata.identity.AuthorizationLookup;
 import dev.anvil.metadata.identity.ClientId;
@@ -34,12 +34,10 @@ import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.data.jdbc.core.JdbcAggregateOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The apps of tenants: users of IAM with an access key. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class Apps {
     public static final int MAX_PAGE = 1_000;
     private static final Duration MAX_OVERLAP = Duration.ofDays(90);

@@ -1,13 +1,11 @@
 package dev.anvil.metadata.audit;
 
 import dev.anvil.metadata.Page;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -15,11 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class AuditLog {
     public static final int MAX_PAGE = 1_000;
     private static final int MAX_DETAIL_CHARACTERS = 2_000;
@@ -99,22 +95,12 @@ public final class AuditLog {
     /** Returns entries, newest first: those before an id, or the newest if the id is 0. */
     public Page<AuditEntry> list(long before, int limit) {
         List<AuditEntry> entries = jdbc.sql("""
-                        select audit_id, at, actor, action, subject, detail from audit
+                        select audit_id as id, at, actor, action, subject, detail from audit
                         where audit_id < ? order by audit_id desc limit ?""")
                 .params(before <= 0 ? Long.MAX_VALUE : before, limit + 1)
-                .query(AuditLog::entry)
+                .query(AuditEntry.class)
                 .list();
         return Page.of(entries, limit, entry -> entry);
-    }
-
-    private static AuditEntry entry(ResultSet row, int index) throws SQLException {
-        return new AuditEntry(
-                row.getLong("audit_id"),
-                row.getTimestamp("at").toInstant(),
-                row.getString("actor"),
-                row.getString("action"),
-                row.getString("subject"),
-                row.getString("detail"));
     }
 
     private static String truncate(String detail) {

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.blob;
 
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.BlobId;
@@ -15,14 +15,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 
 /**
  * Finds the objects that reference given blobs. Only operators need this, and rarely. So no index supports it, which
  * every write would have to maintain. The tables are scanned in physical order, a bounded number of blocks per call.
  */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class BlobReferenceFinder {
     private static final int MAX_BLOBS = 1_000;
     private static final int MAX_REFERENCES = 500;
@@ -157,11 +155,8 @@ public final class BlobReferenceFinder {
     }
 
     private long blocks(String table) {
-        return database.statement(
-                jdbc -> jdbc.sql("select pg_relation_size(?::regclass) / current_setting('block_size')::bigint")
-                        .param(table)
-                        .query(Long.class)
-                        .single());
+        return database.value(
+                Long.class, "select pg_relation_size(?::regclass) / current_setting('block_size')::bigint", table);
     }
 
     private List<FoundRow> find(String table, Position from, long end, List<BlobId> blobs) {

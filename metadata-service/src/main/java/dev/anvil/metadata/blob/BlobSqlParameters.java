@@ -1,9 +1,12 @@
 package dev.anvil.metadata.blob;
 
+import static dev.anvil.metadata.database.SqlValues.interval;
+
+import dev.anvil.catalogue.Preconditions;
+import dev.anvil.model.AppId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.runtime.failure.ServiceFailure;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -97,8 +100,12 @@ public final class BlobSqlParameters {
         return instant.atOffset(ZoneOffset.UTC);
     }
 
-    /** Formats a duration for a parameter that is cast to an interval. */
-    static String interval(Duration duration) {
-        return duration.toMillis() + " milliseconds";
+    /** Adds the conditions on the current version of the key, and the app that writes. */
+    public static void putWrite(
+            Map<String, @Nullable Object> parameters, Preconditions conditions, @Nullable AppId writtenBy) {
+        parameters.put("writtenBy", writtenBy == null ? null : writtenBy.value());
+        parameters.put("ifMatch", conditions.ifMatch());
+        parameters.put("ifNoneMatch", conditions.ifNoneMatch());
+        parameters.put("ifUnmodifiedSince", timestampOrNull(conditions.ifUnmodifiedSince()));
     }
 }

@@ -2,7 +2,9 @@ package dev.anvil.metadata.blob;
 
 import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.CatalogueStamp;
@@ -26,6 +28,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The catalogue of blobs and their shard placements, for background workers. */
+@RegionalComponent
 public final class Blobs {
     private static final int MAX_SHARDS = 10_000;
     private static final int MAX_DRIVES = 1_000;
@@ -47,7 +50,7 @@ public final class Blobs {
 
     /** Returns the status of each blob, without unknown blobs. */
     public Map<BlobId, BlobStatus> lookUp(List<BlobId> blobs) {
-        requireAllowedCount(blobs.size());
+        requireAtMost(MAX_BLOBS, blobs.size(), "blobs");
         Map<BlobId, BlobStatus> found = new HashMap<>();
         database.statement(jdbc -> jdbc.sql("""
                         select blob_id, state, placement_version, case when state <> 3 then pack_blob(blob) end as packed,
@@ -58,7 +61,7 @@ public final class Blobs {
                             else 0 end as wait
                         from blob where blob_id = any (:blobs)""")
                 .param("blobs", blobs.stream().map(BlobId::value).toArray(UUID[]::new))
-                .param("delay", BlobSqlParameters.interval(settings.reclaimDelay()))
+                .param("delay", SqlValues.interval(settings.reclaimDelay()))
                 .query((row, _) -> found.put(new BlobId(row.getObject("blob_id", UUID.class)), status(row)))
                 .list());
         return found;
@@ -83,7 +86,7 @@ public final class Blobs {
      * blobs among those given.
      */
     public List<BlobId> postponeDeletion(List<BlobId> blobs) {
-        requireAllowedCount(blobs.size());
+        requireAtMost(MAX_BLOBS, blobs.size(), "blobs");
         if (blobs.isEmpty()) {
             return List.of();
         }
@@ -106,26 +109,33 @@ public final class Blobs {
      * Records deleted shards of many blobs in one transaction. Returns the blobs that were removed from the catalogue.
      */
     public List<BlobId> forgetShards(Map<BlobId, ? extends Collection<ShardId>> deletedShards) {
-        requireAllowedCount(deletedShards.size());
+        requireAtMost(MAX_BLOBS, deletedShards.size(), "blobs");
         List<UUID> blobIds = new ArrayList<>();
         List<UUID> shards = new ArrayList<>();
         deletedShards.forEach((blob, deleted) -> deleted.forEach(shard -> {
             blobIds.add(blob.value());
             shards.add(shard.value());
         }));
-        return database.statement(jdbc -> jdbc.sql("select * from forget_shards(?, ?, ?)")
-                .params(
-                        deletedShards.keySet().stream().map(BlobId::value).toArray(UUID[]::new),
-                        blobIds.toArray(UUID[]::new),
-                        shards.toArray(UUID[]::new))
-                .query((row, _) -> new BlobId(row.getObject(1, UUID.class)))
-                .list());
+        return database.list(
+                (row, _) -> new BlobId(row.getObject(1, UUID.class)),
+                "select * from forget_shards(?, ?, ?)",
+                deletedShards.keySet().stream().map(BlobId::value).toArray(UUID[]::new),
+                blobIds.toArray(UUID[]::new),
+                shards.toArray(UUID[]::new));
     }
 
-    private static void requireAllowedCount(int blobs) {
-        if (blobs > MAX_BLOBS) {
-            throw ServiceFailure.invalid("at most " + MAX_BLOBS + " blobs are allowed per request");
+    private static void requireAtMost(int max, int count, String items) {
+        if (count > max) {
+            throw ServiceFailure.invalid("at most " + max + " " + items + " are allowed per request");
         }
+    }
+
+    private static boolean isReplaced(String outcome) {
+        if ("LOST".equals(outcome)) {
+            return false;
+        }
+        RefusalReason.throwUnlessOk(outcome);
+        return true;
     }
 
     /**
@@ -133,22 +143,17 @@ public final class Blobs {
      * new shard is garbage.
      */
     public boolean swapShard(BlobId blob, int slot, int placementVersion, ShardPlacement replacement) {
-        String outcome = database.statement(jdbc -> jdbc.sql("select swap_shard(?, ?, ?, ?, ?, ?, ?::interval)")
-                .params(
-                        blob.value(),
-                        slot,
-                        placementVersion,
-                        ShardPlacementCodec.encode(Map.of(0, replacement), 1),
-                        !replacement.shard().isOf(blob),
-                        BlobSqlParameters.timestamp(replacement.shard().createdAt()),
-                        BlobSqlParameters.interval(settings.commitAge()))
-                .query(String.class)
-                .single());
-        if ("LOST".equals(outcome)) {
-            return false;
-        }
-        RefusalReason.throwUnlessOk(outcome);
-        return true;
+        String outcome = database.value(
+                String.class,
+                "select swap_shard(?, ?, ?, ?, ?, ?, ?::interval)",
+                blob.value(),
+                slot,
+                placementVersion,
+                ShardPlacementCodec.encode(Map.of(0, replacement), 1),
+                !replacement.shard().isOf(blob),
+                BlobSqlParameters.timestamp(replacement.shard().createdAt()),
+                SqlValues.interval(settings.commitAge()));
+        return isReplaced(outcome);
     }
 
     /**
@@ -167,49 +172,36 @@ public final class Blobs {
         new BlobSqlParameters(settings).put(parameters, replacements, null);
         parameters.put("version", placementVersion);
         parameters.put("retired", BlobId.create(created).value());
-        parameters.put("keep", BlobSqlParameters.interval(keep));
+        parameters.put("keep", SqlValues.interval(keep));
         String outcome = database.statement(
                 jdbc -> jdbc.sql("""
                         select replace_shards(:blob, :version, :data::smallint, :parity::smallint, :unitBytes,
                             :placement, :strays, :oldest, :newest, :commitAge::interval,
                             :retired, :keep::interval, :reclaimDelay::interval)""").params(parameters).query(String.class).single());
-        if ("LOST".equals(outcome)) {
-            return false;
-        }
-        RefusalReason.throwUnlessOk(outcome);
-        return true;
+        return isReplaced(outcome);
     }
 
     /** The live blobs after {@code after} and up to {@code last}, ordered by id. */
     public List<BlobStatus> liveBlobs(BlobId after, BlobId last, int limit) {
-        return database.statement(jdbc -> jdbc.sql("""
+        return database.list((row, _) -> status(row), """
                         select state, placement_version, pack_blob(blob) as packed from blob
-                        where state = 1 and blob_id > ? and blob_id <= ? order by blob_id limit ?""")
-                .params(after.value(), last.value(), limit)
-                .query((row, _) -> status(row))
-                .list());
+                        where state = 1 and blob_id > ? and blob_id <= ? order by blob_id limit ?""", after.value(), last.value(), limit);
     }
 
     /** Records that a shard of the blob is missing or corrupt, which schedules a repair. */
     public void noteDamage(BlobId blob) {
-        database.statement(jdbc -> jdbc.sql("select note_damage(?, ?::interval)")
-                .params(blob.value(), BlobSqlParameters.interval(DAMAGE_REPORT_INTERVAL))
-                .query((_, _) -> blob)
-                .single());
+        database.call("select note_damage(?, ?::interval)", blob.value(), SqlValues.interval(DAMAGE_REPORT_INTERVAL));
     }
 
     /** Records that shards of a drive are corrupt. Returns the number of blobs affected. */
     public int noteBrokenShards(DriveId drive, List<ShardId> shards) {
-        if (shards.size() > MAX_SHARDS) {
-            throw ServiceFailure.invalid("at most " + MAX_SHARDS + " shards are allowed per request");
-        }
-        return database.statement(jdbc -> jdbc.sql("select note_broken_shards(?, ?, ?::interval)")
-                .params(
-                        drive.value(),
-                        shards.stream().map(ShardId::value).toArray(UUID[]::new),
-                        BlobSqlParameters.interval(DAMAGE_REPORT_INTERVAL))
-                .query(Integer.class)
-                .single());
+        requireAtMost(MAX_SHARDS, shards.size(), "shards");
+        return database.value(
+                Integer.class,
+                "select note_broken_shards(?, ?, ?::interval)",
+                drive.value(),
+                shards.stream().map(ShardId::value).toArray(UUID[]::new),
+                SqlValues.interval(DAMAGE_REPORT_INTERVAL));
     }
 
     /** Placements of the live blobs after the given one, ordered by id. */
@@ -234,9 +226,7 @@ public final class Blobs {
     }
 
     List<Long> countShards(List<DriveId> drives, int blobsPerStatement) {
-        if (drives.size() > MAX_DRIVES) {
-            throw ServiceFailure.invalid("at most " + MAX_DRIVES + " drives are allowed per request");
-        }
+        requireAtMost(MAX_DRIVES, drives.size(), "drives");
         UUID[] ids = drives.stream().map(DriveId::value).toArray(UUID[]::new);
         long[] counts = new long[ids.length];
         UUID after = ids.length == 0 ? null : new UUID(0, 0);
@@ -304,16 +294,17 @@ public final class Blobs {
     }
 
     private List<ShardId> unreferenced(DriveId drive, List<ShardId> shards, Duration age) {
-        if (shards.size() > MAX_SHARDS) {
-            throw ServiceFailure.invalid("at most " + MAX_SHARDS + " shards are allowed per request");
-        }
+        requireAtMost(MAX_SHARDS, shards.size(), "shards");
         UUID[] ids = shards.stream().map(ShardId::value).toArray(UUID[]::new);
         String births = Arrays.toString(shards.stream()
                 .map(shard -> BlobSqlParameters.timestamp(shard.createdAt()))
                 .toArray(OffsetDateTime[]::new));
-        return database.statement(jdbc -> jdbc.sql("select * from garbage_shards(?, ?, ?::timestamptz[], ?::interval)")
-                .params(drive.value(), ids, births.replace('[', '{').replace(']', '}'), BlobSqlParameters.interval(age))
-                .query((row, _) -> new ShardId(row.getObject(1, UUID.class)))
-                .list());
+        return database.list(
+                (row, _) -> new ShardId(row.getObject(1, UUID.class)),
+                "select * from garbage_shards(?, ?, ?::timestamptz[], ?::interval)",
+                drive.value(),
+                ids,
+                births.replace('[', '{').replace(']', '}'),
+                SqlValues.interval(age));
     }
 }

@@ -1,20 +1,18 @@
 package dev.anvil.metadata.blob;
 
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Optional;
-import org.springframework.stereotype.Component;
 
 /**
  * Stops all deletions of shards after the catalogue was restored from a backup. A restored catalogue would treat newer
  * objects as garbage, and blobs as dead that are live. Only an operator can resume the deletions.
  */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class PostRestoreDeletionHalt {
     private static final String COLUMNS = "epoch, seen_epoch, halted_at";
 

@@ -2,7 +2,9 @@ package dev.anvil.metadata.blob;
 
 import dev.anvil.catalogue.rebalancing.OpenRange;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.task.RebalanceRangeId;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -17,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /** The current pass of the rebalancing with the progress of its ranges, and whether an operator has paused it. */
+@RegionalComponent
 public final class RebalancingPasses {
     /** A worker reports every few seconds, but not while it copies a blob, which can take minutes. */
     private static final Duration MAX_REPORT_AGE = Duration.ofMinutes(10);
@@ -62,10 +65,12 @@ public final class RebalancingPasses {
         if (rangeBlobs < 1) {
             throw ServiceFailure.invalid("a range needs at least one blob, not " + rangeBlobs);
         }
-        database.statement(jdbc -> jdbc.sql("select start_rebalancing(?, ?::interval, ?)")
-                .params(drivesHash, BlobSqlParameters.interval(repeat), rangeBlobs)
-                .query((_, _) -> "")
-                .list());
+        database.list(
+                (_, _) -> "",
+                "select start_rebalancing(?, ?::interval, ?)",
+                drivesHash,
+                SqlValues.interval(repeat),
+                rangeBlobs);
     }
 
     /** Records the progress. Returns empty if the range is finished or belongs to an earlier pass. */
@@ -99,8 +104,7 @@ public final class RebalancingPasses {
     }
 
     public void setPaused(boolean paused) {
-        database.statement(jdbc ->
-                jdbc.sql("update rebalancing set paused = ?").param(paused).update());
+        database.update("update rebalancing set paused = ?", paused);
     }
 
     public Pass current() {
@@ -117,7 +121,7 @@ public final class RebalancingPasses {
                             from rebalance_range,
                                 lateral (select not finished and reported > now() - ?::interval as running) as r
                         ) as sums""")
-                .param(BlobSqlParameters.interval(MAX_REPORT_AGE))
+                .param(SqlValues.interval(MAX_REPORT_AGE))
                 .query((row, _) -> pass(row))
                 .single());
     }

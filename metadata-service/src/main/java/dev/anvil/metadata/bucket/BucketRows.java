@@ -1,8 +1,8 @@
 package dev.anvil.metadata.bucket;
 
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
@@ -21,28 +21,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** The table of buckets. Settings are selected as two arrays, which avoids parsing JSON. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class BucketRows {
-    private static final String WITHOUT_SETTINGS = """
-            select bucket.bucket_id, bucket.name, bucket.tenant_id, tenant.canonical_id, tenant.display_name, bucket.region,
-                bucket.created,
-                bucket.quota_bytes, bucket.quota_objects, tenant.name as tenant_name,
-                tenant.quota_bytes as tenant_quota_bytes, tenant.quota_objects as tenant_quota_objects
+    private static final String SELECT = """
+            select bucket.bucket_id, bucket.name, bucket.tenant_id, tenant.canonical_id, tenant.display_name,
+                   bucket.region, bucket.created, bucket.quota_bytes, bucket.quota_objects, tenant.name as tenant_name,
+                   tenant.quota_bytes as tenant_quota_bytes, tenant.quota_objects as tenant_quota_objects%s
             from bucket join tenant using (tenant_id)
             """;
-    private static final String WITH_SETTINGS = """
-            select bucket.bucket_id, bucket.name, bucket.tenant_id, tenant.canonical_id, tenant.display_name, bucket.region,
-                bucket.created,
-                bucket.quota_bytes, bucket.quota_objects, tenant.name as tenant_name,
-                tenant.quota_bytes as tenant_quota_bytes, tenant.quota_objects as tenant_quota_objects,
-                array(select key from jsonb_each_text(settings) order by key) as setting_names,
-                array(select value from jsonb_each_text(settings) order by key) as setting_documents
-            from bucket join tenant using (tenant_id)
-            """;
+    private static final String WITHOUT_SETTINGS = SELECT.formatted("");
+    private static final String WITH_SETTINGS = SELECT.formatted("""
+            , array(select key from jsonb_each_text(settings) order by key) as setting_names,
+              array(select value from jsonb_each_text(settings) order by key) as setting_documents""");
 
     private static final String KEPT_AFTER_DELETION =
             "bucket_id, name, tenant_id, region, settings, created, quota_bytes, quota_objects";

@@ -6,8 +6,8 @@ import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.change.ChangeNotifier;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.tenant.QuotaChange;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -35,8 +34,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * and stops after it. An interrupted change therefore keeps more versions than necessary, until the setting is put
  * again or {@link BucketComparison} corrects it.
  */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class Buckets {
     public static final int MAX_PAGE = 10_000;
     static final int MAX_BUCKETS_PER_TENANT = 10_000;
@@ -76,7 +74,7 @@ public final class Buckets {
         }
         requireAvailableName(newBucket);
         if (!rows.regionExists(newBucket.region())) {
-            throw BucketFailureFactory.unknownRegion(newBucket.region());
+            throw RefusalReason.INVALID_ARGUMENT.failure("unknown region '" + newBucket.region() + "'");
         }
         Bucket bucket = new Bucket(
                 BucketId.create(),
@@ -145,7 +143,9 @@ public final class Buckets {
                 .filter(found -> found.tenant().equals(tenant))
                 .orElseThrow(() -> BucketFailureFactory.unknown(name));
         if (!localRegion.bucketsOf(bucket.region()).markDeletedIfEmpty(bucket.id())) {
-            throw BucketFailureFactory.notEmpty(name);
+            throw RefusalReason.BUCKET_NOT_EMPTY.failure("bucket '" + name
+                    + "' is not empty: delete its objects, and if it was ever versioned, also their noncurrent versions and"
+                    + " delete markers");
         }
         deleteRow(bucket);
     }
@@ -212,7 +212,8 @@ public final class Buckets {
                 ? rows.removeSetting(bucket.id(), setting)
                 : rows.putSetting(bucket.id(), setting, document);
         if (!written) {
-            throw BucketFailureFactory.tooManySettings(BucketSettingsValidator.MAX_SETTINGS);
+            throw RefusalReason.LIMIT_EXCEEDED.failure(
+                    "the bucket has " + BucketSettingsValidator.MAX_SETTINGS + " settings, which is the maximum");
         }
         if (isSetting(setting, BucketSetting.LIFECYCLE) && document != null) {
             rows.expireNow(bucket);
@@ -235,11 +236,15 @@ public final class Buckets {
         if (bucket.versioning() == Versioning.ENABLED) {
             updateRegionalVersioning(bucket);
         } else if (bucket.setting(BucketSetting.OBJECT_LOCK).isPresent()) {
-            throw BucketFailureFactory.lockedWithoutVersions(bucket.name());
+            throw RefusalReason.INVALID_BUCKET_STATE.failure(
+                    "bucket '" + bucket.name() + "' has object lock, which requires versioning to stay enabled");
         } else if (rows.isReplicated(bucket.id())) {
-            throw BucketFailureFactory.replicatedWithoutVersions(bucket.name());
+            throw RefusalReason.INVALID_BUCKET_STATE.failure(
+                    "bucket '" + bucket.name() + "' is replicated, which requires versioning to stay enabled");
         } else if (localRegion.bucketsOf(bucket.region()).receivesReplicas(bucket.id())) {
-            throw BucketFailureFactory.replicasWithoutVersions(bucket.name());
+            throw RefusalReason.INVALID_BUCKET_STATE.failure("another store replicates to bucket '" + bucket.name()
+                    + "', which requires versioning to stay enabled: stop the"
+                    + " replication there, and try again after five minutes");
         }
     }
 
@@ -287,18 +292,17 @@ public final class Buckets {
             deleteRow(bucket);
             return;
         }
-        throw bucket.tenant().equals(newBucket.tenant())
-                ? BucketFailureFactory.alreadyOwned(newBucket.name())
-                : BucketFailureFactory.exists(newBucket.name());
+        throw BucketFailureFactory.exists(bucket, newBucket.tenant());
     }
 
     /** Locks the tenant until the end of the transaction. */
     private void requireRoomForBucket(TenantId tenant) {
         if (!rows.lockTenant(tenant)) {
-            throw BucketFailureFactory.unknownTenant(tenant);
+            throw RefusalReason.NOT_FOUND.failure("unknown tenant " + tenant);
         }
         if (rows.count(tenant) >= MAX_BUCKETS_PER_TENANT) {
-            throw BucketFailureFactory.tooMany(MAX_BUCKETS_PER_TENANT);
+            throw RefusalReason.TOO_MANY_BUCKETS.failure(
+                    "the tenant owns " + MAX_BUCKETS_PER_TENANT + " buckets, which is the maximum");
         }
     }
 
@@ -314,10 +318,9 @@ public final class Buckets {
     /** Returns the failure if another request created the bucket between the check and the insert. */
     private RuntimeException nameTaken(Bucket bucket) {
         return rows.find(bucket.name())
-                .map(existing -> existing.isOwnedBy(bucket.tenant())
-                        ? BucketFailureFactory.alreadyOwned(bucket.name())
-                        : BucketFailureFactory.exists(bucket.name()))
-                .orElseGet(() -> BucketFailureFactory.concurrent(bucket.name()));
+                .map(existing -> BucketFailureFactory.exists(existing, bucket.tenant()))
+                .orElseGet(() -> RefusalReason.CONFLICT.failure(
+                        "bucket '" + bucket.name() + "' was changed by another request: try again"));
     }
 
     private void deleteRow(Bucket bucket) {

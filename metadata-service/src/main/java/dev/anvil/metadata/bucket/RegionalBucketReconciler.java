@@ -3,9 +3,9 @@ package dev.anvil.metadata.bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.change.ChangeNotifier;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.ServerCheck;
 import dev.anvil.model.BucketId;
@@ -30,7 +30,6 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -42,8 +41,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * <p>The global database is right, with one exception: versioning that was enabled can only be suspended. So if a
  * bucket has versioning only in the region, the global database has lost the change.
  */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 @ConditionalOnRegionalDatabase
 final class RegionalBucketReconciler implements ServerCheck {
     private static final Logger LOG = LoggerFactory.getLogger(RegionalBucketReconciler.class);

@@ -2,17 +2,16 @@ package dev.anvil.metadata.bucket;
 
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.blob.ShardAgeSettings;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 
 /** Buckets in the regional database. Changes wait for running commits, and later commits see them. */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class RegionalBucketRows implements RegionalBuckets {
     private static final int PARTS_PER_TRANSACTION = 10_000;
 
@@ -28,18 +27,15 @@ public final class RegionalBucketRows implements RegionalBuckets {
 
     @Override
     public void create(BucketId bucket, Versioning versioning) {
-        database.statement(
-                jdbc -> jdbc.sql("insert into bucket (bucket_id, versioning) values (?, ?) on conflict do nothing")
-                        .params(bucket.value(), number(versioning))
-                        .update());
+        database.update(
+                "insert into bucket (bucket_id, versioning) values (?, ?) on conflict do nothing",
+                bucket.value(),
+                number(versioning));
     }
 
     @Override
     public boolean markDeletedIfEmpty(BucketId bucket) {
-        boolean closed = database.statement(jdbc -> jdbc.sql("select close_bucket(?)")
-                .param(bucket.value())
-                .query(Boolean.class)
-                .single());
+        boolean closed = database.value(Boolean.class, "select close_bucket(?)", bucket.value());
         if (closed) {
             abortUploads(bucket);
             database.stopReplication(bucket.value());
@@ -52,10 +48,12 @@ public final class RegionalBucketRows implements RegionalBuckets {
     private void abortUploads(BucketId bucket) {
         boolean aborted;
         do {
-            aborted = database.statement(jdbc -> jdbc.sql("select abort_uploads(?, ?::interval, ?)")
-                    .params(bucket.value(), reclaimDelay.toMillis() + " milliseconds", PARTS_PER_TRANSACTION)
-                    .query(Boolean.class)
-                    .single());
+            aborted = database.value(
+                    Boolean.class,
+                    "select abort_uploads(?, ?::interval, ?)",
+                    bucket.value(),
+                    SqlValues.interval(reclaimDelay),
+                    PARTS_PER_TRANSACTION);
         } while (aborted);
     }
 
@@ -71,25 +69,19 @@ public final class RegionalBucketRows implements RegionalBuckets {
 
     @Override
     public void undelete(BucketId bucket) {
-        int _ = database.statement(jdbc -> jdbc.sql("update bucket set closed = false where bucket_id = ?")
-                .param(bucket.value())
-                .update());
+
+        database.update("update bucket set closed = false where bucket_id = ?", bucket.value());
     }
 
     @Override
     public boolean setVersioning(BucketId bucket, Versioning versioning) {
-        return database.statement(jdbc -> jdbc.sql("select set_versioning(?, ?::smallint)")
-                .params(bucket.value(), number(versioning))
-                .query(Boolean.class)
-                .single());
+        return database.value(
+                Boolean.class, "select set_versioning(?, ?::smallint)", bucket.value(), number(versioning));
     }
 
     @Override
     public boolean receivesReplicas(BucketId bucket) {
-        return database.statement(jdbc -> jdbc.sql("select receives_replicas(?)")
-                .param(bucket.value())
-                .query(Boolean.class)
-                .single());
+        return database.value(Boolean.class, "select receives_replicas(?)", bucket.value());
     }
 
     @Override

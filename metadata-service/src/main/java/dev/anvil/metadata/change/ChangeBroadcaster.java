@@ -1,14 +1,12 @@
 package dev.anvil.metadata.change;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.springframework.stereotype.Component;
 
 /** Distributes changes to the watchers that are connected to this replica. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class ChangeBroadcaster {
     static final int MAX_WATCHERS = 1_000;
 

@@ -1,20 +1,14 @@
 package dev.anvil.metadata.change;
 
-import dev.anvil.metadata.change.CacheInvalidation.BucketChanged;
-import dev.anvil.metadata.change.CacheInvalidation.CredentialChanged;
-import dev.anvil.metadata.change.CacheInvalidation.EverythingChanged;
-import dev.anvil.metadata.change.CacheInvalidation.IdentitiesChanged;
-import dev.anvil.metadata.change.CacheInvalidation.RoleChanged;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.change.CacheInvalidation.Kind;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** Announces changes within the transaction that makes them. If it is rolled back, nothing is announced. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class ChangeNotifier {
     static final String CHANNEL = "anvil_change";
 
@@ -25,29 +19,29 @@ public final class ChangeNotifier {
     }
 
     public void bucketChanged(String bucketName) {
-        announce(new BucketChanged(bucketName));
+        announce(new CacheInvalidation(Kind.BUCKET, bucketName));
     }
 
     public void credentialsChanged(List<String> clientIds) {
-        clientIds.forEach(id -> announce(new CredentialChanged(id)));
+        clientIds.forEach(id -> announce(new CacheInvalidation(Kind.CREDENTIAL, id)));
     }
 
     public void rolesChanged(List<String> roleIds) {
-        roleIds.forEach(id -> announce(new RoleChanged(id)));
+        roleIds.forEach(id -> announce(new CacheInvalidation(Kind.ROLE, id)));
     }
 
     /** Announces a change of all credentials and roles of the tenant. */
     public void identitiesChanged(UUID tenant) {
-        announce(new IdentitiesChanged(tenant.toString()));
+        announce(new CacheInvalidation(Kind.IDENTITIES, tenant.toString()));
     }
 
     public void everythingChanged() {
-        announce(new EverythingChanged());
+        announce(CacheInvalidation.EVERYTHING);
     }
 
     private void announce(CacheInvalidation change) {
         jdbc.sql("select pg_notify(?, ?)")
-                .params(CHANNEL, ChangeCodec.encode(change))
+                .params(CHANNEL, change.encode())
                 .query((_, _) -> "")
                 .list();
     }

@@ -1,8 +1,7 @@
 package dev.anvil.metadata.change;
 
-import dev.anvil.metadata.change.CacheInvalidation.EverythingChanged;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.UnpooledConnectionFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,14 +13,12 @@ import org.postgresql.PGNotification;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.stereotype.Component;
 
 /**
  * Receives PostgreSQL notifications on a dedicated connection and reconnects when it breaks. Notifications may have
  * been lost in the meantime, so it then reports to all watchers that everything changed.
  */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class PostgresListener implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresListener.class);
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(5);
@@ -82,7 +79,7 @@ final class PostgresListener implements SmartLifecycle {
             LOG.info("Connection for change notifications restored");
         }
         broken = false;
-        hub.broadcast(new EverythingChanged());
+        hub.broadcast(CacheInvalidation.EVERYTHING);
         PGConnection pgConnection = connection.unwrap(PGConnection.class);
         while (running) {
             PGNotification[] notifications = pgConnection.getNotifications((int) POLL_TIMEOUT.toMillis());
@@ -91,7 +88,7 @@ final class PostgresListener implements SmartLifecycle {
                 continue;
             }
             for (PGNotification notification : notifications) {
-                hub.broadcast(ChangeCodec.decode(notification.getParameter()));
+                hub.broadcast(CacheInvalidation.decode(notification.getParameter()));
             }
         }
     }

@@ -1,6 +1,5 @@
 package dev.anvil.metadata.change;
 
-import dev.anvil.metadata.change.CacheInvalidation.EverythingChanged;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -20,15 +19,15 @@ public final class WatcherChangeQueue {
     public WatcherChangeQueue(Runnable callback) {
         this.callback = callback;
         // The watcher may have missed earlier changes.
-        pending.add(new EverythingChanged());
+        pending.add(CacheInvalidation.EVERYTHING);
     }
 
     void add(CacheInvalidation change) {
         lock.lock();
         try {
-            if (change instanceof EverythingChanged || pending.size() == MAX_PENDING) {
+            if (change.equals(CacheInvalidation.EVERYTHING) || pending.size() == MAX_PENDING) {
                 pending.clear();
-                pending.add(new EverythingChanged());
+                pending.add(CacheInvalidation.EVERYTHING);
             } else if (!change.equals(pending.peekLast())) {
                 pending.add(change);
             }

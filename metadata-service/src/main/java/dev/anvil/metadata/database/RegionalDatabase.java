@@ -2,6 +2,7 @@ package dev.anvil.metadata.database;
 
 import dev.anvil.runtime.failure.RefusalReason;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -15,6 +16,7 @@ import org.postgresql.util.ServerErrorMessage;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -58,6 +60,19 @@ public final class RegionalDatabase {
                 jdbc -> jdbc.sql(sql).params(parameters).query((_, _) -> "").list());
     }
 
+    /** Executes a query with exactly one row and column. */
+    public <T> T value(Class<T> type, String sql, @Nullable Object... parameters) {
+        return statement(jdbc -> jdbc.sql(sql).params(parameters).query(type).single());
+    }
+
+    public <T> List<T> list(RowMapper<T> mapper, String sql, @Nullable Object... parameters) {
+        return statement(jdbc -> jdbc.sql(sql).params(parameters).query(mapper).list());
+    }
+
+    public void update(String sql, @Nullable Object... parameters) {
+        int _ = statement(jdbc -> jdbc.sql(sql).params(parameters).update());
+    }
+
     /** Executes several statements as one transaction, which may run more than once. */
     public <T> T transaction(Function<JdbcClient, T> work) {
         return retry(() -> transactions.execute(_ -> work.apply(jdbc)));
@@ -88,10 +103,7 @@ public final class RegionalDatabase {
     public void deleteUnreplicatedVersions(UUID bucket) {
         int deleted;
         do {
-            deleted = statement(jdbc -> jdbc.sql("select delete_unreplicated_versions(?, ?)")
-                    .params(bucket, ROWS_PER_BATCH)
-                    .query(Integer.class)
-                    .single());
+            deleted = value(Integer.class, "select delete_unreplicated_versions(?, ?)", bucket, ROWS_PER_BATCH);
         } while (deleted == ROWS_PER_BATCH);
     }
 

@@ -2,8 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.AccessKeys;
 import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
@@ -11,27 +11,21 @@ import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.metadata.identity.IdentityRows;
-import dev.anvil.metadata.identity.LastAdministratorGuard;
-import dev.anvil.model.AdminRole;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.RegionName;
-import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** Actions for access keys. Without a user name they refer to the calling user. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class AccessKeyActions implements IamActionFamily {
     private final IdentityActionSupport identities;
     private final IdentityRows rows;
     private final AccessKeys keys;
-    private final LastAdministratorGuard administratorGuard;
     private final JdbcClient jdbc;
     private final IdentityChangeNotifier changes;
     private final RegionName region;
@@ -41,7 +35,6 @@ final class AccessKeyActions implements IamActionFamily {
             IdentityActionSupport identities,
             IdentityRows rows,
             AccessKeys keys,
-            LastAdministratorGuard administratorGuard,
             @Global JdbcClient jdbc,
             IdentityChangeNotifier changes,
             RegionName region,
@@ -49,7 +42,6 @@ final class AccessKeyActions implements IamActionFamily {
         this.identities = identities;
         this.rows = rows;
         this.keys = keys;
-        this.administratorGuard = administratorGuard;
         this.jdbc = jdbc;
         this.changes = changes;
         this.region = region;
@@ -107,13 +99,10 @@ final class AccessKeyActions implements IamActionFamily {
                 result,
                 "AccessKeyMetadata",
                 jdbc.sql("""
-                                select access_key_id, enabled, created from access_key
+                                select access_key_id as id, enabled, created from access_key
                                 where user_id = ? and access_key_id > ? order by access_key_id limit ?""")
                         .params(user.identityId(), page.after(), page.rows())
-                        .query((row, _) -> new AccessKey(
-                                row.getString("access_key_id"),
-                                row.getBoolean("enabled"),
-                                row.getTimestamp("created").toInstant()))
+                        .query(AccessKey.class)
                         .list(),
                 AccessKey::id,
                 (item, key) -> write(item, user, key));
@@ -136,9 +125,7 @@ final class AccessKeyActions implements IamActionFamily {
     }
 
     private void change(IamCall call, String statement) {
-        Identity user = identities.userOrCaller(call);
-        identities.requireControl(call, user);
-        administratorGuard.lock();
+        Identity user = identities.lockForChange(call);
         changes.identityChanged(user.identityId());
         String id = call.name("AccessKeyId");
         int changed = jdbc.sql(statement + " where user_id = ? and access_key_id = ?")
@@ -147,12 +134,10 @@ final class AccessKeyActions implements IamActionFamily {
         if (changed == 0) {
             throw unknown(id);
         }
-        if (user.user() != null && user.user().adminRole() == AdminRole.SUPER_ADMIN) {
-            administratorGuard.requireRemainingAdministrator();
-        }
+        identities.requireRemainingAdministrator(user);
     }
 
-    private record LastUse(UUID user, @Nullable Timestamp lastUsed) {}
+    private record LastUse(UUID userId, @Nullable Instant lastUsed) {}
 
     private void lastUsed(IamCall call, IamXmlWriter result) {
         String id = call.name("AccessKeyId");
@@ -160,17 +145,17 @@ final class AccessKeyActions implements IamActionFamily {
                         select user_id, last_used from access_key join identity on identity_id = user_id
                         where access_key_id = ? and tenant_id = ?""")
                 .params(id, call.tenant())
-                .query((row, _) -> new LastUse(row.getObject("user_id", UUID.class), row.getTimestamp("last_used")))
+                .query(LastUse.class)
                 .optional()
                 .orElseThrow(() -> unknown(id));
-        rows.findByIdentityId(lastUse.user())
+        rows.findByIdentityId(lastUse.userId())
                 .filter(user -> !user.isRoot())
                 .ifPresent(user -> result.text(IdentityActionSupport.parameter(IdentityKind.USER), user.name()));
         result.element("AccessKeyLastUsed", element -> {
             if (lastUse.lastUsed() == null) {
                 element.text("Region", "N/A").text("ServiceName", "N/A");
             } else {
-                element.time("LastUsedDate", lastUse.lastUsed().toInstant())
+                element.time("LastUsedDate", lastUse.lastUsed())
                         .text("Region", region)
                         .text("ServiceName", "s3");
             }

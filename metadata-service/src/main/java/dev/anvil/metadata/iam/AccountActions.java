@@ -2,8 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.metadata.identity.IdentityRows;
@@ -13,11 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** Actions for the account as a whole. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class AccountActions implements IamActionFamily {
     private static final Pattern ALIAS = Pattern.compile("[a-z0-9]([a-z0-9]|-(?!-)){1,61}[a-z0-9]");
 
@@ -98,7 +96,7 @@ final class AccountActions implements IamActionFamily {
         MultiListPage multiListPage = new MultiListPage(page, Math.min(page.limit(), MAX_DETAILS));
         List<String> filter = call.members("Filter");
         for (IdentityKind kind : IdentityKind.values()) {
-            String title = title(kind);
+            String title = kind.title();
             List<Identity> found = isWanted(filter, title)
                     ? multiListPage.next(
                             title,
@@ -132,19 +130,11 @@ final class AccountActions implements IamActionFamily {
         return filter.isEmpty() || filter.contains(list);
     }
 
-    private static String title(IdentityKind kind) {
-        return switch (kind) {
-            case USER -> "User";
-            case GROUP -> "Group";
-            case ROLE -> "Role";
-        };
-    }
-
     private void writeDetails(IamCall call, IamXmlWriter result, Identity identity) {
         IdentityActionSupport.write(call, result, identity);
         attributes.write(result, identity);
         result.list(
-                title(identity.kind()) + "PolicyList",
+                identity.kind().title() + "PolicyList",
                 identityPolicyActions.inline(identity.identityId(), "", Integer.MAX_VALUE),
                 (item, policy) -> item.text("PolicyName", policy.name()).document("PolicyDocument", policy.document()));
         result.list(

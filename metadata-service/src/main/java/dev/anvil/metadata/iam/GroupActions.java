@@ -2,8 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
@@ -12,11 +12,9 @@ import dev.anvil.model.IamErrorCode;
 import java.time.InstantSource;
 import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** Actions for groups and their members. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class GroupActions implements IamActionFamily {
     private final IdentityActionSupport identities;
     private final IdentityRows rows;

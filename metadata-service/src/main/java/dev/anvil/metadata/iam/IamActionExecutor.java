@@ -1,8 +1,8 @@
 package dev.anvil.metadata.iam;
 
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.PredefinedPolicy;
 import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.Tenants;
@@ -19,15 +19,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Executes the actions of the IAM API, each in one transaction. Changes of one account are executed one after the
  * other, so that an action can check quotas and references before it changes something.
  */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class IamActionExecutor {
     /** The names of parameters that tell which users, groups, roles, policies and access keys are concerned. */
     private static final Pattern IDENTIFIER = Pattern.compile(".*(Name|Arn|Id|ID|PermissionsBoundary)");

@@ -1,11 +1,12 @@
 package dev.anvil.metadata.iam;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.metadata.identity.IdentityRows;
+import dev.anvil.metadata.identity.LastAdministratorGuard;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.IamErrorCode;
 import java.util.List;
@@ -13,35 +14,32 @@ import java.util.Optional;
 import java.util.UUID;
 import org.springframework.data.jdbc.core.JdbcAggregateOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** Shared code of the actions for users, groups and roles. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class IdentityActionSupport {
     private final IdentityRows rows;
     private final JdbcAggregateOperations aggregates;
     private final JdbcClient jdbc;
     private final IdentityChangeNotifier changes;
+    private final LastAdministratorGuard administratorGuard;
 
     IdentityActionSupport(
             IdentityRows rows,
             JdbcAggregateOperations aggregates,
             @Global JdbcClient jdbc,
-            IdentityChangeNotifier changes) {
+            IdentityChangeNotifier changes,
+            LastAdministratorGuard administratorGuard) {
         this.rows = rows;
         this.aggregates = aggregates;
         this.jdbc = jdbc;
         this.changes = changes;
+        this.administratorGuard = administratorGuard;
     }
 
     /** Returns the name of the parameter that names an identity. */
     static String parameter(IdentityKind kind) {
-        return switch (kind) {
-            case USER -> "UserName";
-            case GROUP -> "GroupName";
-            case ROLE -> "RoleName";
-        };
+        return kind.title() + "Name";
     }
 
     Identity get(IamCall call, IdentityKind kind) {
@@ -89,11 +87,7 @@ final class IdentityActionSupport {
 
     void insert(IamCall call, Identity identity, IamQuota quota) {
         quota.require(count(call, identity.kind()) + 1, identity.kind().lowerCaseName() + "s");
-        rows.find(call.tenant(), identity.kind(), identity.name()).ifPresent(existing -> {
-            throw new IamFailure(
-                    IamErrorCode.ENTITY_ALREADY_EXISTS,
-                    "The " + identity.kind().lowerCaseName() + " with name " + existing.name() + " already exists.");
-        });
+        requireUnusedName(call, identity, identity.name());
         aggregates.insert(identity);
     }
 
@@ -126,7 +120,7 @@ final class IdentityActionSupport {
         if (!identity.isRoot()) {
             result.text(parameter(identity.kind()), identity.name());
         }
-        result.text(idElement(identity.kind()), identity.uniqueId())
+        result.text(identity.kind().title() + "Id", identity.uniqueId())
                 .text("Arn", identity.arn(call.accountId()))
                 .time("CreateDate", identity.created());
         Identity.Role role = identity.role();
@@ -137,26 +131,11 @@ final class IdentityActionSupport {
         }
     }
 
-    private static String idElement(IdentityKind kind) {
-        return switch (kind) {
-            case USER -> "UserId";
-            case GROUP -> "GroupId";
-            case ROLE -> "RoleId";
-        };
-    }
-
     /** Changes the name and the path of a user or group. */
     void rename(IamCall call, Identity identity, String nameParameter) {
         String name = call.has(nameParameter) ? call.name(nameParameter) : identity.name();
         String path = call.has("NewPath") ? call.path("NewPath") : identity.path();
-        rows.find(call.tenant(), identity.kind(), name)
-                .filter(existing -> !existing.identityId().equals(identity.identityId()))
-                .ifPresent(existing -> {
-                    throw new IamFailure(
-                            IamErrorCode.ENTITY_ALREADY_EXISTS,
-                            "The " + identity.kind().lowerCaseName() + " with name " + existing.name()
-                                    + " already exists.");
-                });
+        requireUnusedName(call, identity, name);
         jdbc.sql("update identity set name = ?, path = ? where identity_id = ?")
                 .params(name, path, identity.identityId())
                 .update();
@@ -179,5 +158,29 @@ final class IdentityActionSupport {
         return jdbc.sql("""
                         select exists (select from inline_policy where identity_id = :identity)
                             or exists (select from attached_policy where identity_id = :identity)""").param("identity", identity).query(Boolean.class).single();
+    }
+
+    private void requireUnusedName(IamCall call, Identity identity, String name) {
+        rows.find(call.tenant(), identity.kind(), name)
+                .filter(existing -> !existing.identityId().equals(identity.identityId()))
+                .ifPresent(existing -> {
+                    throw new IamFailure(
+                            IamErrorCode.ENTITY_ALREADY_EXISTS,
+                            "The " + identity.kind().lowerCaseName() + " with name " + existing.name()
+                                    + " already exists.");
+                });
+    }
+
+    Identity lockForChange(IamCall call) {
+        Identity user = userOrCaller(call);
+        requireControl(call, user);
+        administratorGuard.lock();
+        return user;
+    }
+
+    void requireRemainingAdministrator(Identity user) {
+        if (user.user() != null && user.user().adminRole() == AdminRole.SUPER_ADMIN) {
+            administratorGuard.requireRemainingAdministrator();
+        }
     }
 }

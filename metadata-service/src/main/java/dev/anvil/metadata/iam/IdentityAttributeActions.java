@@ -2,19 +2,17 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** Actions for the tags and permissions boundaries of users and roles. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class IdentityAttributeActions implements IamActionFamily {
     private final IdentityActionSupport identities;
     private final ManagedPolicyLookup policies;

@@ -5,8 +5,8 @@ import static dev.anvil.metadata.identity.IdentityKind.ROLE;
 import static dev.anvil.metadata.identity.IdentityKind.USER;
 import static java.util.Map.entry;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
@@ -16,11 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** Actions for the inline and attached policies of users, groups and roles. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class IdentityPolicyActions implements IamActionFamily {
     private final IdentityActionSupport identities;
     private final ManagedPolicyLookup policies;
@@ -102,7 +100,7 @@ final class IdentityPolicyActions implements IamActionFamily {
                         select name, document from inline_policy
                         where identity_id = ? and name > ? order by name limit ?""")
                 .params(identity, after, limit)
-                .query((row, _) -> new NamedPolicy(row.getString("name"), row.getString("document")))
+                .query(NamedPolicy.class)
                 .list();
     }
 

@@ -2,8 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.IamUniqueIdGenerator;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
@@ -22,11 +22,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.data.jdbc.core.JdbcAggregateOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** Actions for managed policies and their versions. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class ManagedPolicyActions implements IamActionFamily {
     private final ManagedPolicyLookup policies;
     private final ManagedPolicyRows rows;
@@ -143,7 +141,7 @@ final class ManagedPolicyActions implements IamActionFamily {
                             (select count(*) from identity where boundary = :arn and tenant_id = :tenant) as boundaries""")
                 .param("arn", policy.arn())
                 .param("tenant", call.tenant())
-                .query((row, _) -> new Uses(row.getLong("attachments"), row.getLong("boundaries")))
+                .query(Uses.class)
                 .single();
     }
 
@@ -207,37 +205,32 @@ final class ManagedPolicyActions implements IamActionFamily {
         boolean boundaries = call.optional("PolicyUsageFilter").orElse("").equals("PermissionsBoundary");
         IamPageRequest page = call.page();
         // Sorted by kind and name, which together are the marker.
-        List<Entity> entities = jdbc.sql("select kind, name, unique_id from identity where tenant_id = :tenant and "
-                        + (boundaries
-                                ? "boundary = :arn"
-                                : "identity_id in (select identity_id from attached_policy where arn = :arn)")
-                        + " and kind || upper(name) > :after order by kind || upper(name) limit :limit")
+        List<Entity> entities = jdbc.sql(
+                        "select kind, name, unique_id as id from identity where tenant_id = :tenant and "
+                                + (boundaries
+                                        ? "boundary = :arn"
+                                        : "identity_id in (select identity_id from attached_policy where arn = :arn)")
+                                + " and kind || upper(name) > :after order by kind || upper(name) limit :limit")
                 .param("tenant", call.tenant())
                 .param("arn", policy.arn())
                 .param("after", page.after())
                 .param("limit", page.rows())
-                .query((row, _) -> new Entity(
-                        IdentityKind.valueOf(row.getString("kind")), row.getString("name"), row.getString("unique_id")))
+                .query(Entity.class)
                 .list();
         List<Entity> shown = entities.subList(0, Math.min(page.limit(), entities.size()));
-        writeEntities(result, "PolicyGroups", shown, IdentityKind.GROUP, "GroupId");
-        writeEntities(result, "PolicyUsers", shown, IdentityKind.USER, "UserId");
-        writeEntities(result, "PolicyRoles", shown, IdentityKind.ROLE, "RoleId");
+        for (IdentityKind kind : List.of(IdentityKind.GROUP, IdentityKind.USER, IdentityKind.ROLE)) {
+            result.list(
+                    "Policy" + kind.title() + "s",
+                    shown.stream().filter(entity -> entity.kind() == kind).toList(),
+                    (item, entity) ->
+                            item.text(kind.title() + "Name", entity.name()).text(kind.title() + "Id", entity.id()));
+        }
         boolean more = entities.size() > shown.size();
         result.text("IsTruncated", more);
         if (more) {
             Entity last = shown.getLast();
             result.text("Marker", last.kind() + sortKey(last.name()));
         }
-    }
-
-    private static void writeEntities(
-            IamXmlWriter result, String element, List<Entity> entities, IdentityKind kind, String idElement) {
-        result.list(
-                element,
-                entities.stream().filter(entity -> entity.kind() == kind).toList(),
-                (item, entity) -> item.text(IdentityActionSupport.parameter(kind), entity.name())
-                        .text(idElement, entity.id()));
     }
 
     private record Version(int number, String document, Instant created) {}
@@ -265,15 +258,10 @@ final class ManagedPolicyActions implements IamActionFamily {
     private List<Version> versions(ManagedPolicy policy) {
         return PredefinedPolicy.findByArn(policy.arn())
                 .map(predefined -> List.of(new Version(1, predefined.document(), Instant.EPOCH)))
-                .orElseGet(() -> jdbc.sql("""
-                                select version, document, created from policy_version
-                                where arn = ? order by version desc""")
-                        .param(policy.arn())
-                        .query((row, _) -> new Version(
-                                row.getInt("version"),
-                                row.getString("document"),
-                                row.getTimestamp("created").toInstant()))
-                        .list());
+                .orElseGet(() ->
+                        jdbc.sql("""
+                                select version as number, document, created from policy_version
+                                where arn = ? order by version desc""").param(policy.arn()).query(Version.class).list());
     }
 
     private Version version(IamCall call, ManagedPolicy policy) {

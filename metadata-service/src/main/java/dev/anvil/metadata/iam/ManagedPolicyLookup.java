@@ -1,13 +1,11 @@
 package dev.anvil.metadata.iam;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.PredefinedPolicy;
 import dev.anvil.model.IamErrorCode;
-import org.springframework.stereotype.Component;
 
 /** Finds managed policies by the ARN in a request: those of the account, and the predefined ones. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class ManagedPolicyLookup {
     private final ManagedPolicyRows rows;
 

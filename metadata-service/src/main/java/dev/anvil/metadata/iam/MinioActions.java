@@ -2,18 +2,14 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.AccessKeys;
 import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
-import dev.anvil.metadata.identity.LastAdministratorGuard;
-import dev.anvil.model.AdminRole;
 import dev.anvil.model.IamErrorCode;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,20 +19,17 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /**
  * What MinIO's administration API can do and that of IAM cannot. Clients of IAM cannot call these actions; the gateway
  * calls them for administrators of the installation.
  */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class MinioActions implements IamActionFamily {
     private static final int MAX_TEXT = 256;
 
     private final IdentityActionSupport identities;
     private final AccessKeys keys;
-    private final LastAdministratorGuard administratorGuard;
     private final JdbcClient jdbc;
     private final IdentityChangeNotifier changes;
     private final InstantSource clock;
@@ -44,13 +37,11 @@ final class MinioActions implements IamActionFamily {
     MinioActions(
             IdentityActionSupport identities,
             AccessKeys keys,
-            LastAdministratorGuard administratorGuard,
             @Global JdbcClient jdbc,
             IdentityChangeNotifier changes,
             InstantSource clock) {
         this.identities = identities;
         this.keys = keys;
-        this.administratorGuard = administratorGuard;
         this.jdbc = jdbc;
         this.changes = changes;
         this.clock = clock;
@@ -70,7 +61,7 @@ final class MinioActions implements IamActionFamily {
      * Omitted parameters do not change, and empty ones remove a limit.
      */
     private void importKey(IamCall call, IamXmlWriter result) {
-        Identity user = lockForChange(call);
+        Identity user = identities.lockForChange(call);
         String id = call.has("AccessKeyId")
                 ? call.name("AccessKeyId")
                 : ClientId.create().value();
@@ -141,27 +132,14 @@ final class MinioActions implements IamActionFamily {
     }
 
     private record AccessKey(
-            String user,
+            String name,
             String id,
             boolean enabled,
             Instant created,
             @Nullable Instant expires,
             @Nullable String label,
             @Nullable String description,
-            @Nullable String policy) {
-        static AccessKey of(ResultSet row, int index) throws SQLException {
-            Timestamp expires = row.getTimestamp("valid_until");
-            return new AccessKey(
-                    row.getString("name"),
-                    row.getString("access_key_id"),
-                    row.getBoolean("enabled"),
-                    row.getTimestamp("created").toInstant(),
-                    expires == null ? null : expires.toInstant(),
-                    row.getString("label"),
-                    row.getString("description"),
-                    row.getString("policy"));
-        }
-    }
+            @Nullable String policy) {}
 
     /** Lists the access keys of all users, of one user, or only one key. Only the latter includes its policy. */
     private void listKeys(IamCall call, IamXmlWriter result) {
@@ -171,7 +149,7 @@ final class MinioActions implements IamActionFamily {
                 result,
                 "AccessKeys",
                 jdbc.sql("""
-                    select name, access_key_id, enabled, access_key.created, valid_until, label,
+                    select name, access_key_id as id, enabled, access_key.created, valid_until as expires, label,
                         access_key.description, policy
                     from access_key join identity on identity_id = user_id
                     where tenant_id = :tenant and access_key_id > :after
@@ -183,14 +161,14 @@ final class MinioActions implements IamActionFamily {
                         .param("user", call.optional("UserName").orElse(""))
                         .param("key", id)
                         .param("limit", page.rows())
-                        .query(AccessKey::of)
+                        .query(AccessKey.class)
                         .list(),
                 AccessKey::id,
                 (item, key) -> write(item, key, !id.isEmpty()));
     }
 
     private static void write(IamXmlWriter item, AccessKey key, boolean withPolicy) {
-        item.text("UserName", key.user())
+        item.text("UserName", key.name())
                 .text("AccessKeyId", key.id())
                 .text("Status", key.enabled() ? "Active" : "Inactive")
                 .time("CreateDate", key.created())
@@ -211,37 +189,24 @@ final class MinioActions implements IamActionFamily {
 
     /** Disables all access keys of a user, or enables those that were disabled in this way and its main one. */
     private void setStatus(IamCall call) {
-        Identity user = lockForChange(call);
+        Identity user = identities.lockForChange(call);
         keys.setUserEnabled(user.identityId(), user.name(), AccessKeyActions.isActive(call));
         finishChange(user);
     }
 
     /** Deletes a user with its access keys, its policies and its memberships in groups. */
     private void remove(IamCall call) {
-        Identity user = lockForChange(call);
+        Identity user = identities.lockForChange(call);
         changes.identityChanged(user.identityId());
         jdbc.sql("delete from identity where identity_id = ?")
                 .param(user.identityId())
                 .update();
-        requireRemainingAdministrator(user);
-    }
-
-    private Identity lockForChange(IamCall call) {
-        Identity user = identities.userOrCaller(call);
-        identities.requireControl(call, user);
-        administratorGuard.lock();
-        return user;
+        identities.requireRemainingAdministrator(user);
     }
 
     private void finishChange(Identity user) {
         changes.identityChanged(user.identityId());
-        requireRemainingAdministrator(user);
-    }
-
-    private void requireRemainingAdministrator(Identity user) {
-        if (user.user() != null && user.user().adminRole() == AdminRole.SUPER_ADMIN) {
-            administratorGuard.requireRemainingAdministrator();
-        }
+        identities.requireRemainingAdministrator(user);
     }
 
     private static IamFailure invalid(String message) {

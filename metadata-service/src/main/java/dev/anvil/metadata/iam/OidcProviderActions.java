@@ -2,8 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.model.IamErrorCode;
 import java.time.InstantSource;
 import java.util.List;
@@ -12,11 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.data.jdbc.core.JdbcAggregateOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** Actions for OpenID Connect providers. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class OidcProviderActions implements IamActionFamily {
     private static final Pattern URL = Pattern.compile("https?://[A-Za-z0-9._~:/%+-]{1,240}");
     private static final int MAX_CLIENT_IDS = 100;

@@ -2,8 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** Actions for roles. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class RoleActions implements IamActionFamily {
     private static final int MAX_NAME = 64;
     private static final int MIN_SESSION_SECONDS = 3_600;

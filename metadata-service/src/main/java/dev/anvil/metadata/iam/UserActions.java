@@ -2,8 +2,8 @@ package dev.anvil.metadata.iam;
 
 import static java.util.Map.entry;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.model.AdminRole;
@@ -12,11 +12,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** Actions for users. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class UserActions implements IamActionFamily {
     private static final int MAX_NAME = 64;
 

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.identity;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.secret.EncryptedSecret;
 import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -13,15 +13,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * The access keys of users and their encrypted secrets. The current secret is stored with its access key, older ones
  * in a separate table until they expire.
  */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class AccessKeys {
     /** The number of older secrets that are accepted at the same time. */
     private static final int MAX_RETIRING = 4;

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.identity;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,11 +9,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** Looks up the policies that apply to users and roles. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class AuthorizationLookup {
     private final JdbcClient jdbc;
 
@@ -44,11 +42,7 @@ public final class AuthorizationLookup {
                         where identity_id = :id::uuid and boundary is not null
                         union all
                         select 'TAG', key, value from identity_tag where identity_id = :id::uuid
-                        order by kind, name""")
-                .param("id", user)
-                .query((row, _) ->
-                        new Row(RowKind.valueOf(row.getString("kind")), row.getString("name"), row.getString("value")))
-                .list();
+                        order by kind, name""").param("id", user).query(Row.class).list();
         List<NamedPolicy> policies = new ArrayList<>();
         Map<String, String> tags = new TreeMap<>();
         String boundary = null;

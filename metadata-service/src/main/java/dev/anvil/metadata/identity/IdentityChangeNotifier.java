@@ -1,19 +1,17 @@
 package dev.anvil.metadata.identity;
 
 import dev.anvil.metadata.change.ChangeNotifier;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /**
  * Announces changes of identities and policies, so that gateways forget the credentials and roles that depend on them.
  * Call it after the change, and before a deletion.
  */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class IdentityChangeNotifier {
     /** Above this number a single notification for the whole tenant is cheaper. */
     private static final int MAX_NOTIFICATIONS = 100;
@@ -37,7 +35,7 @@ public final class IdentityChangeNotifier {
         this.notifier = notifier;
     }
 
-    private record Dependent(boolean role, String id, UUID tenant) {}
+    private record Dependent(boolean role, String id, UUID tenantId) {}
 
     public void identityChanged(UUID identity) {
         announce("with changed (identity_id) as (values (:changed::uuid))", identity);
@@ -54,11 +52,10 @@ public final class IdentityChangeNotifier {
         List<Dependent> dependents = jdbc.sql(changed + DEPENDENTS)
                 .param("changed", parameter)
                 .param("limit", MAX_NOTIFICATIONS + 1)
-                .query((row, _) -> new Dependent(
-                        row.getBoolean("role"), row.getString("id"), row.getObject("tenant_id", UUID.class)))
+                .query(Dependent.class)
                 .list();
         if (dependents.size() > MAX_NOTIFICATIONS) {
-            notifier.identitiesChanged(dependents.getFirst().tenant());
+            notifier.identitiesChanged(dependents.getFirst().tenantId());
         } else {
             notifier.credentialsChanged(ids(dependents, false));
             notifier.rolesChanged(ids(dependents, true));

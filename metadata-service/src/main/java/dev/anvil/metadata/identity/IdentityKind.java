@@ -5,14 +5,21 @@ import java.util.Locale;
 
 /** The kinds of identities, with the prefixes of their ids in IAM. */
 public enum IdentityKind {
-    USER("AIDA"),
-    GROUP("AGPA"),
-    ROLE("AROA");
+    USER("AIDA", "User"),
+    GROUP("AGPA", "Group"),
+    ROLE("AROA", "Role");
 
     private final String prefix;
+    private final String title;
 
-    IdentityKind(String prefix) {
+    IdentityKind(String prefix, String title) {
         this.prefix = prefix;
+        this.title = title;
+    }
+
+    /** Returns the word in the names of IAM's actions, parameters and elements, as in {@code GetUserPolicy}. */
+    public String title() {
+        return title;
     }
 
     /** Returns the name as it appears in ARNs and messages. */

@@ -1,14 +1,12 @@
 package dev.anvil.metadata.identity;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.runtime.failure.RefusalReason;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** Keeps at least one administrator of the installation, since only an administrator can create another one. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class LastAdministratorGuard {
     private static final int LOCK_ID = 721_384;
 

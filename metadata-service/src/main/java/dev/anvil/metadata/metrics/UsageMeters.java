@@ -1,6 +1,6 @@
 package dev.anvil.metadata.metrics;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.metadata.usage.ReportedUsageRows;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.function.Function;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.stereotype.Component;
 
 /** Gauges of the usage of tenants and buckets, from the last update. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 @EnableConfigurationProperties(UsageMetricsSettings.class)
 final class UsageMeters {
     /**

@@ -10,7 +10,7 @@ import dev.anvil.catalogue.multipart.UploadCompletion;
 import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.metadata.object.CommitId;
@@ -29,14 +29,12 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /**
  * Completes uploads in one transaction: locks and reads the upload, reads and checks its parts, and creates the
  * version. A repeated request returns the same result.
  */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class UploadCompletions {
     private final RegionalDatabase database;
     private final BlobSqlParameters blobs;
@@ -79,14 +77,7 @@ public final class UploadCompletions {
         parameters.put("size", size);
         parameters.put("etag", etag.value());
         parameters.put("checksums", ObjectMetadataJsonCodec.ofChecksums(checksums));
-        parameters.put(
-                "writtenBy",
-                completion.writtenBy() == null ? null : completion.writtenBy().value());
-        parameters.put("ifMatch", completion.preconditions().ifMatch());
-        parameters.put("ifNoneMatch", completion.preconditions().ifNoneMatch());
-        parameters.put(
-                "ifUnmodifiedSince",
-                BlobSqlParameters.timestampOrNull(completion.preconditions().ifUnmodifiedSince()));
+        BlobSqlParameters.putWrite(parameters, completion.preconditions(), completion.writtenBy());
         parameters.put("originalModified", BlobSqlParameters.timestampOrNull(completion.originalModified()));
         blobs.putAgeLimits(parameters);
         return jdbc.sql("""

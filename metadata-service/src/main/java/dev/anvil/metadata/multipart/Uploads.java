@@ -15,7 +15,7 @@ import dev.anvil.catalogue.multipart.PartPage;
 import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.listing.ListingRowKind;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
@@ -30,11 +30,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 
 /** Creates and aborts multipart uploads and records their parts. Completion is in {@link UploadCompletions}. */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class Uploads {
     private static final String COMMIT_PART = "select * from commit_part(:bucket, :key, :upload, :part, :size, :etag,"
             + " :checksums::jsonb, " + BlobSqlParameters.SQL + ", :commitAge::interval, :reclaimDelay::interval)";
@@ -189,10 +187,10 @@ public final class Uploads {
      */
     private boolean wasAborted(UploadRef upload) {
         return UploadIds.wasIssued(upload)
-                && database.statement(
-                        jdbc -> jdbc.sql("select not exists (select from upload where bucket_id = ? and upload_id = ?)")
-                                .params(upload.bucket().value(), upload.id().value())
-                                .query(Boolean.class)
-                                .single());
+                && database.value(
+                        Boolean.class,
+                        "select not exists (select from upload where bucket_id = ? and upload_id = ?)",
+                        upload.bucket().value(),
+                        upload.id().value());
     }
 }

@@ -10,7 +10,7 @@ import dev.anvil.catalogue.StoredContent;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
@@ -24,11 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 
 /** Makes versions visible, with newly written bytes or with those of another version. */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class ObjectCommits {
     private static final String COMMIT = """
         select * from commit_objects(
@@ -117,15 +115,8 @@ public final class ObjectCommits {
         parameters.put(
                 "tags", ObjectMetadataJsonCodec.ofTags(commit.attributes().tags()));
         parameters.put("extras", VersionProtectionCodec.toJson(commit.attributes(), commit.original()));
-        parameters.put(
-                "writtenBy",
-                commit.writtenBy() == null ? null : commit.writtenBy().value());
         blobs.put(parameters, content.blob(), id.createdAt());
-        parameters.put("ifMatch", commit.preconditions().ifMatch());
-        parameters.put("ifNoneMatch", commit.preconditions().ifNoneMatch());
-        parameters.put(
-                "ifUnmodifiedSince",
-                BlobSqlParameters.timestampOrNull(commit.preconditions().ifUnmodifiedSince()));
+        BlobSqlParameters.putWrite(parameters, commit.preconditions(), commit.writtenBy());
         return parameters;
     }
 
@@ -159,14 +150,8 @@ public final class ObjectCommits {
                         : VersionProtectionCodec.toJson(copy.attributes().protection()));
         parameters.put("newTags", copy.tags() != null);
         parameters.put("tags", copy.tags() == null ? null : ObjectMetadataJsonCodec.ofTags(copy.tags()));
-        parameters.put(
-                "writtenBy", copy.writtenBy() == null ? null : copy.writtenBy().value());
         parameters.put("birth", BlobSqlParameters.timestamp(id.createdAt()));
-        parameters.put("ifMatch", copy.preconditions().ifMatch());
-        parameters.put("ifNoneMatch", copy.preconditions().ifNoneMatch());
-        parameters.put(
-                "ifUnmodifiedSince",
-                BlobSqlParameters.timestampOrNull(copy.preconditions().ifUnmodifiedSince()));
+        BlobSqlParameters.putWrite(parameters, copy.preconditions(), copy.writtenBy());
         blobs.putAgeLimits(parameters);
         return database.changeKey(
                 new ChangedKey(copy.bucket(), copy.key()),

@@ -7,7 +7,7 @@ import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.OriginalVersion;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.BucketId;
@@ -32,14 +32,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
-import org.springframework.stereotype.Component;
 
 /**
  * Deletes objects as S3 defines it: a given version permanently; otherwise the null version, or by creating a delete
  * marker.
  */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class ObjectDeletions {
     private static final String DELETE = """
             select * from delete_objects(

@@ -4,7 +4,7 @@ import dev.anvil.catalogue.DeleteMarker;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.metadata.blob.BlobLayoutParser;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.RequestBatcher;
 import dev.anvil.metadata.database.SqlValues;
@@ -24,14 +24,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 
 /**
  * Looks up object versions, each from one snapshot. Most reads want the current version, so concurrent look-ups of
  * current versions are batched into one statement.
  */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class ObjectLookups {
     private static final int MAX_BATCH_SIZE = 64;
 

@@ -2,7 +2,7 @@ package dev.anvil.metadata.object;
 
 import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectPartPage;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
@@ -11,11 +11,9 @@ import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 
 /** Lists the parts that an object version was uploaded in. */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class ObjectPartListings {
     private final RegionalDatabase database;
 

@@ -7,7 +7,7 @@ import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.BucketId;
@@ -20,14 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 
 /**
  * Changes the tags, the access control list and the object lock of existing versions. Each method changes the given
  * version, or the current one, and returns its id. If a content is given, the version must have it.
  */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class ObjectUpdates {
     private final RegionalDatabase database;
 

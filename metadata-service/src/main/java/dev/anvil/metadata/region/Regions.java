@@ -2,27 +2,31 @@ package dev.anvil.metadata.region;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
+import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.InstantSource;
 import java.util.List;
 import org.springframework.dao.DataIntegrityViolationException;
-import org.springframework.data.domain.Limit;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
+@GlobalComponent
 public final class Regions {
     static final int MAX_REGIONS = 1_000;
 
-    private final RegionRows rows;
     private final JdbcClient jdbc;
     private final InstantSource clock;
 
-    Regions(RegionRows rows, JdbcClient jdbc, InstantSource clock) {
-        this.rows = rows;
+    Regions(@Global JdbcClient jdbc, InstantSource clock, RegionName ownRegion) {
         this.jdbc = jdbc;
         this.clock = clock;
+        register(ownRegion);
     }
 
     /**
@@ -39,9 +43,8 @@ public final class Regions {
                 .param("name", region.name().value())
                 .param("endpoint", region.endpoint())
                 .param("created", Timestamp.from(region.created()))
-                .query(RegionRow.class)
+                .query(Regions::fromRow)
                 .optional()
-                .map(RegionRow::toRegion)
                 .orElseThrow(() -> RefusalReason.ALREADY_EXISTS.failure("the region '" + name + "' exists already"));
     }
 
@@ -53,9 +56,8 @@ public final class Regions {
         Region region = region(name, endpoint);
         return jdbc.sql("update region set endpoint = ? where name = ? returning name, endpoint, created")
                 .params(region.endpoint(), name.value())
-                .query(RegionRow.class)
+                .query(Regions::fromRow)
                 .optional()
-                .map(RegionRow::toRegion)
                 .orElseThrow(() -> unknown(name));
     }
 
@@ -81,15 +83,20 @@ public final class Regions {
     }
 
     /** Registers the region of this process, unless it is registered already. */
-    public void register(RegionName name) {
+    private void register(RegionName name) {
         jdbc.sql("insert into region (name, endpoint, created) values (?, '', ?) on conflict do nothing")
                 .params(name.value(), Timestamp.from(clock.instant()))
                 .update();
     }
 
     public List<Region> list() {
-        return rows.findAllByOrderByName(Limit.of(MAX_REGIONS)).stream()
-                .map(RegionRow::toRegion)
-                .toList();
+        return jdbc.sql("select name, endpoint, created from region order by name limit " + MAX_REGIONS)
+                .query(Regions::fromRow)
+                .list();
+    }
+
+    private static Region fromRow(ResultSet row, int index) throws SQLException {
+        return new Region(
+                new RegionName(row.getString("name")), row.getString("endpoint"), SqlValues.instant(row, "created"));
     }
 }

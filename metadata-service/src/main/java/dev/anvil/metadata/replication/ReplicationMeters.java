@@ -1,16 +1,14 @@
 package dev.anvil.metadata.replication;
 
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.runtime.background.BackgroundTask;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import org.springframework.context.annotation.Bean;
-import org.springframework.stereotype.Component;
 
 /** The delay of the replication, from the last update. */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 final class ReplicationMeters {
     private final UnreplicatedVersions versions;
     private volatile Duration delay = Duration.ZERO;

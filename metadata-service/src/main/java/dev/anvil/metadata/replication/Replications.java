@@ -5,8 +5,8 @@ import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.bucket.Buckets;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.AccessKeys;
 import dev.anvil.metadata.secret.EncryptedSecret;
 import dev.anvil.metadata.secret.SecretEncryptor;
@@ -23,12 +23,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The replications of all buckets, in the global database. The secrets of their targets are encrypted. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class Replications {
     private static final String SELECT = """
             select r.*, b.name, b.region as own_region from replication r join bucket b using (bucket_id)

@@ -1,8 +1,10 @@
 package dev.anvil.metadata.replication;
 
+import static dev.anvil.metadata.database.SqlValues.interval;
+
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.LongPoll;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.BucketId;
@@ -17,11 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** The versions of the region that are still to be copied to other stores. */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class UnreplicatedVersions {
     public static final int MAX_LEASES = 100;
     public static final int MAX_COUNT = 100_000;
@@ -52,10 +52,7 @@ public final class UnreplicatedVersions {
      * @param restores whether existing versions return to the other store if they were deleted there for good
      */
     boolean startReplication(BucketId bucket, boolean restores) {
-        return database.statement(jdbc -> jdbc.sql("select start_replication(?, ?)")
-                .params(bucket.value(), restores)
-                .query(Boolean.class)
-                .single());
+        return database.value(Boolean.class, "select start_replication(?, ?)", bucket.value(), restores);
     }
 
     void stopReplication(BucketId bucket) {
@@ -74,16 +71,15 @@ public final class UnreplicatedVersions {
     }
 
     private List<UnreplicatedVersion> lease(int limit, Duration lease) {
-        return database.statement(jdbc -> jdbc.sql("select * from lease_unreplicated_versions(?, ?::interval)")
-                .params(limit, interval(lease))
-                .query((row, _) -> version(row))
-                .list());
+        return database.list(
+                (row, _) -> version(row),
+                "select * from lease_unreplicated_versions(?, ?::interval)",
+                limit,
+                interval(lease));
     }
 
     private boolean isAnyBucketReplicated() {
-        return database.statement(jdbc -> jdbc.sql("select exists (select from replicated_bucket)")
-                .query(Boolean.class)
-                .single());
+        return database.value(Boolean.class, "select exists (select from replicated_bucket)");
     }
 
     public void extend(List<UnreplicatedVersion> versions, Duration lease) {
@@ -107,24 +103,25 @@ public final class UnreplicatedVersions {
     public void fail(UnreplicatedVersion version, String error) {
         Duration pause = LongPoll.shorter(
                 Duration.ofSeconds(1L << Math.clamp(version.attempts(), 0, MAX_EXPONENT)), MAX_VERSION_PAUSE);
-        var _ = database.statement(jdbc -> jdbc.sql("select fail_replication(?, ?, ?, ?::interval, ?, ?)")
-                .params(
-                        version.bucket().value(),
-                        version.key().value(),
-                        version.position(),
-                        interval(pause),
-                        storable(error),
-                        version.attempts() >= ATTEMPTS_IN_ORDER)
-                .query((_, _) -> true)
-                .single());
+
+        database.call(
+                "select fail_replication(?, ?, ?, ?::interval, ?, ?)",
+                version.bucket().value(),
+                version.key().value(),
+                version.position(),
+                interval(pause),
+                storable(error),
+                version.attempts() >= ATTEMPTS_IN_ORDER);
     }
 
     /** The other store cannot be used, so no version of the bucket is tried for a while. */
     public void pause(UnreplicatedVersion version, String error) {
-        var _ = database.statement(jdbc -> jdbc.sql("select pause_replication(?, ?, ?::interval)")
-                .params(version.bucket().value(), storable(error), interval(MAX_TARGET_PAUSE))
-                .query((_, _) -> true)
-                .single());
+
+        database.call(
+                "select pause_replication(?, ?, ?::interval)",
+                version.bucket().value(),
+                storable(error),
+                interval(MAX_TARGET_PAUSE));
         update("due = now(), attempts = attempts - 1", version);
     }
 
@@ -196,10 +193,6 @@ public final class UnreplicatedVersions {
                 row.getObject("replication_started", OffsetDateTime.class)
                         .toInstant()
                         .truncatedTo(ChronoUnit.MILLIS));
-    }
-
-    private static String interval(Duration duration) {
-        return duration.toMillis() + " milliseconds";
     }
 
     private static String storable(String error) {

@@ -11,7 +11,7 @@ import dev.anvil.metadata.app.AppName;
 import dev.anvil.metadata.app.Apps;
 import dev.anvil.metadata.app.NewApp;
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
 import dev.anvil.metadata.tenant.TenantName;
@@ -32,39 +32,34 @@ import dev.anvil.metadata.v1.RotateSecretRequest;
 import dev.anvil.metadata.v1.UpdateAppRequest;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.runtime.failure.RefusalReason;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 
-@Component
-@ConditionalOnGlobalDatabase
-final class AppCatalogueService extends AppCatalogueGrpc.AppCatalogueImplBase {
+@GlobalComponent
+final class AppCatalogueService extends UnaryGrpcService {
     private final Apps apps;
     private final AuditLog audit;
 
     AppCatalogueService(Apps apps, AuditLog audit) {
+        super(AppCatalogueGrpc.getServiceDescriptor());
         this.audit = audit;
         this.apps = apps;
     }
 
-    @Override
-    public void createApp(CreateAppRequest request, StreamObserver<AppWithSecret> observer) {
+    AppWithSecret createApp(CreateAppRequest request) {
         NewApp newApp = read(request, AppCatalogueService::newApp);
-        UnaryResponseSender.send(
-                observer,
-                AppProtoConverter.toProto(audit.change(
-                        "app.create",
-                        subject(request.getTenant(), request.getName()),
-                        created -> "client id " + created.app().clientId() + ", role "
-                                + created.app().adminRole() + ", policies "
-                                + created.app().policies().stream()
-                                        .map(policy -> policy.action() + "|" + policy.resource())
-                                        .toList(),
-                        () -> apps.create(newApp))));
+        return AppProtoConverter.toProto(audit.change(
+                "app.create",
+                subject(request.getTenant(), request.getName()),
+                created -> "client id " + created.app().clientId() + ", role "
+                        + created.app().adminRole() + ", policies "
+                        + created.app().policies().stream()
+                                .map(policy -> policy.action() + "|" + policy.resource())
+                                .toList(),
+                () -> apps.create(newApp)));
     }
 
     private static NewApp newApp(CreateAppRequest request) {
@@ -81,43 +76,31 @@ final class AppCatalogueService extends AppCatalogueGrpc.AppCatalogueImplBase {
                 request.getRoot());
     }
 
-    @Override
-    public void resetSecret(ResetSecretRequest request, StreamObserver<AppWithSecret> observer) {
-        UnaryResponseSender.send(
-                observer,
-                AppProtoConverter.toProto(audit.change(
-                        "app.reset-secret",
-                        subject(request.getTenant(), request.getName()),
-                        "",
-                        () -> apps.resetSecret(
-                                read(request.getTenant(), TenantName::new), read(request.getName(), AppName::new)))));
+    AppWithSecret resetSecret(ResetSecretRequest request) {
+        return AppProtoConverter.toProto(audit.change(
+                "app.reset-secret",
+                subject(request.getTenant(), request.getName()),
+                "",
+                () -> apps.resetSecret(
+                        read(request.getTenant(), TenantName::new), read(request.getName(), AppName::new))));
     }
 
-    @Override
-    public void rotateSecret(RotateSecretRequest request, StreamObserver<AppWithSecret> observer) {
+    AppWithSecret rotateSecret(RotateSecretRequest request) {
         Duration overlap = Duration.ofSeconds(Integer.toUnsignedLong(request.getOverlapSeconds()));
-        UnaryResponseSender.send(
-                observer,
-                AppProtoConverter.toProto(audit.change(
-                        "app.rotate",
-                        subject(request.getTenant(), request.getName()),
-                        "older secrets stay valid for " + overlap.toSeconds() + " s",
-                        () -> apps.rotateSecret(
-                                read(request.getTenant(), TenantName::new),
-                                read(request.getName(), AppName::new),
-                                overlap))));
+        return AppProtoConverter.toProto(audit.change(
+                "app.rotate",
+                subject(request.getTenant(), request.getName()),
+                "older secrets stay valid for " + overlap.toSeconds() + " s",
+                () -> apps.rotateSecret(
+                        read(request.getTenant(), TenantName::new), read(request.getName(), AppName::new), overlap)));
     }
 
-    @Override
-    public void getApp(GetAppRequest request, StreamObserver<dev.anvil.metadata.v1.App> observer) {
-        UnaryResponseSender.send(
-                observer,
-                AppProtoConverter.toProto(
-                        apps.get(read(request.getTenant(), TenantName::new), read(request.getName(), AppName::new))));
+    dev.anvil.metadata.v1.App getApp(GetAppRequest request) {
+        return AppProtoConverter.toProto(
+                apps.get(read(request.getTenant(), TenantName::new), read(request.getName(), AppName::new)));
     }
 
-    @Override
-    public void updateApp(UpdateAppRequest request, StreamObserver<dev.anvil.metadata.v1.App> observer) {
+    dev.anvil.metadata.v1.App updateApp(UpdateAppRequest request) {
         AppChange change = new AppChange(
                 request.hasEnabled() ? request.getEnabled() : null,
                 request.hasAdminRole() ? AppProtoConverter.adminRole(request.getAdminRole()) : null,
@@ -129,71 +112,55 @@ final class AppCatalogueService extends AppCatalogueGrpc.AppCatalogueImplBase {
                         + (changed.expires() == null ? "never" : changed.expires()),
                 () -> apps.update(
                         read(request.getTenant(), TenantName::new), read(request.getName(), AppName::new), change));
-        UnaryResponseSender.send(observer, AppProtoConverter.toProto(app));
+        return AppProtoConverter.toProto(app);
     }
 
-    @Override
-    public void listAdministrators(ListAdministratorsRequest request, StreamObserver<ListAppsResponse> observer) {
+    ListAppsResponse listAdministrators(ListAdministratorsRequest request) {
         Page<App> page = apps.administrators(ClampedPageSize.of(request.getLimit(), Apps.MAX_PAGE));
         ListAppsResponse.Builder response = ListAppsResponse.newBuilder().setMore(page.more());
         page.items().forEach(app -> response.addApps(AppProtoConverter.toProto(app)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void listApps(ListAppsRequest request, StreamObserver<ListAppsResponse> observer) {
+    ListAppsResponse listApps(ListAppsRequest request) {
         Page<App> page = apps.list(
                 read(request.getTenant(), TenantName::new),
                 PostgresTextValidator.of("the marker", request.getAfter()),
                 ClampedPageSize.of(request.getLimit(), Apps.MAX_PAGE));
         ListAppsResponse.Builder response = ListAppsResponse.newBuilder().setMore(page.more());
         page.items().forEach(app -> response.addApps(AppProtoConverter.toProto(app)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void deleteApp(DeleteAppRequest request, StreamObserver<DeleteAppResponse> observer) {
-        DeleteAppResponse response =
-                audit.change("app.delete", subject(request.getTenant(), request.getName()), "", () -> {
-                    apps.delete(read(request.getTenant(), TenantName::new), read(request.getName(), AppName::new));
-                    return DeleteAppResponse.getDefaultInstance();
-                });
-        UnaryResponseSender.send(observer, response);
+    DeleteAppResponse deleteApp(DeleteAppRequest request) {
+        return audit.change("app.delete", subject(request.getTenant(), request.getName()), "", () -> {
+            apps.delete(read(request.getTenant(), TenantName::new), read(request.getName(), AppName::new));
+            return DeleteAppResponse.getDefaultInstance();
+        });
     }
 
-    @Override
-    public void grantPolicy(PolicyRequest request, StreamObserver<dev.anvil.metadata.v1.App> observer) {
+    dev.anvil.metadata.v1.App grantPolicy(PolicyRequest request) {
         AppPolicy policy = read(request.getPolicy(), AppProtoConverter::policy);
-        UnaryResponseSender.send(
-                observer,
-                AppProtoConverter.toProto(audit.change(
-                        "policy.grant",
-                        subject(request.getTenant(), request.getApp()),
-                        policy.action() + "|" + policy.resource(),
-                        () -> apps.grant(
-                                read(request.getTenant(), TenantName::new),
-                                read(request.getApp(), AppName::new),
-                                policy))));
+        return AppProtoConverter.toProto(audit.change(
+                "policy.grant",
+                subject(request.getTenant(), request.getApp()),
+                policy.action() + "|" + policy.resource(),
+                () -> apps.grant(
+                        read(request.getTenant(), TenantName::new), read(request.getApp(), AppName::new), policy)));
     }
 
-    @Override
-    public void revokePolicy(PolicyRequest request, StreamObserver<dev.anvil.metadata.v1.App> observer) {
+    dev.anvil.metadata.v1.App revokePolicy(PolicyRequest request) {
         AppPolicy policy = read(request.getPolicy(), AppProtoConverter::policy);
-        UnaryResponseSender.send(
-                observer,
-                AppProtoConverter.toProto(audit.change(
-                        "policy.revoke",
-                        subject(request.getTenant(), request.getApp()),
-                        policy.action() + "|" + policy.resource(),
-                        () -> apps.revoke(
-                                read(request.getTenant(), TenantName::new),
-                                read(request.getApp(), AppName::new),
-                                policy))));
+        return AppProtoConverter.toProto(audit.change(
+                "policy.revoke",
+                subject(request.getTenant(), request.getApp()),
+                policy.action() + "|" + policy.resource(),
+                () -> apps.revoke(
+                        read(request.getTenant(), TenantName::new), read(request.getApp(), AppName::new), policy)));
     }
 
-    @Override
-    public void lookUpCredential(LookUpCredentialRequest request, StreamObserver<Credential> observer) {
-        UnaryResponseSender.send(observer, AppProtoConverter.toProto(apps.credential(clientId(request.getClientId()))));
+    Credential lookUpCredential(LookUpCredentialRequest request) {
+        return AppProtoConverter.toProto(apps.credential(clientId(request.getClientId())));
     }
 
     /** Unauthenticated clients can send any text as an access key id. A malformed id is reported as not found. */

@@ -4,36 +4,32 @@ import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditEntry;
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.v1.AuditLogGrpc;
 import dev.anvil.metadata.v1.ListAuditRequest;
 import dev.anvil.metadata.v1.ListAuditResponse;
 import dev.anvil.metadata.v1.NoteChangeRequest;
 import dev.anvil.metadata.v1.NoteChangeResponse;
 import dev.anvil.runtime.failure.ServiceFailure;
-import io.grpc.stub.StreamObserver;
-import org.springframework.stereotype.Component;
 
-@Component
-@ConditionalOnGlobalDatabase
-final class AuditLogService extends AuditLogGrpc.AuditLogImplBase {
+@GlobalComponent
+final class AuditLogService extends UnaryGrpcService {
     private final AuditLog log;
 
     AuditLogService(AuditLog log) {
+        super(AuditLogGrpc.getServiceDescriptor());
         this.log = log;
     }
 
-    @Override
-    public void listAudit(ListAuditRequest request, StreamObserver<ListAuditResponse> observer) {
+    ListAuditResponse listAudit(ListAuditRequest request) {
         Page<AuditEntry> page =
                 log.list(request.getBefore(), ClampedPageSize.of(request.getLimit(), AuditLog.MAX_PAGE));
         ListAuditResponse.Builder response = ListAuditResponse.newBuilder().setMore(page.more());
         page.items().forEach(entry -> response.addEntries(toProto(entry)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void noteChange(NoteChangeRequest request, StreamObserver<NoteChangeResponse> observer) {
+    NoteChangeResponse noteChange(NoteChangeRequest request) {
         if (request.getAction().isBlank() || request.getSubject().isBlank()) {
             throw ServiceFailure.invalid("a change requires an action and a subject");
         }
@@ -41,7 +37,7 @@ final class AuditLogService extends AuditLogGrpc.AuditLogImplBase {
                 PostgresTextValidator.of("action", request.getAction()),
                 PostgresTextValidator.of("subject", request.getSubject()),
                 PostgresTextValidator.of("detail", request.getDetail()));
-        UnaryResponseSender.send(observer, NoteChangeResponse.getDefaultInstance());
+        return NoteChangeResponse.getDefaultInstance();
     }
 
     private static dev.anvil.metadata.v1.AuditEntry toProto(AuditEntry entry) {

@@ -10,7 +10,7 @@ import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.blob.BlobReferenceFinder;
 import dev.anvil.metadata.blob.Blobs;
 import dev.anvil.metadata.blob.PostRestoreDeletionHalt;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.ClassifyShardsRequest;
 import dev.anvil.metadata.v1.ClassifyShardsResponse;
@@ -49,7 +49,6 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.message.UuidBytes;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -58,12 +57,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.stereotype.Component;
 
 /** The gRPC service for blobs, used by workers and by gateways that find damage. */
-@Component
-@ConditionalOnRegionalDatabase
-final class BlobCatalogueService extends BlobCatalogueGrpc.BlobCatalogueImplBase {
+@RegionalComponent
+final class BlobCatalogueService extends UnaryGrpcService {
     private static final Logger LOG = LoggerFactory.getLogger(BlobCatalogueService.class);
 
     private static final int MAX_PLACEMENTS = 1_000;
@@ -79,92 +76,76 @@ final class BlobCatalogueService extends BlobCatalogueGrpc.BlobCatalogueImplBase
             BlobReferenceFinder referenceFinder,
             PostRestoreDeletionHalt deletionHalt,
             Optional<AuditLog> audit) {
+        super(BlobCatalogueGrpc.getServiceDescriptor());
         this.blobs = blobs;
         this.referenceFinder = referenceFinder;
         this.deletionHalt = deletionHalt;
         this.audit = audit;
     }
 
-    @Override
-    public void lookUpBlobs(LookUpBlobsRequest request, StreamObserver<LookUpBlobsResponse> observer) {
+    LookUpBlobsResponse lookUpBlobs(LookUpBlobsRequest request) {
         List<BlobId> requested = read(request.getBlobIdsList(), IdBytesConverter::blobs);
         Map<BlobId, BlobStatus> found = blobs.lookUp(requested);
         LookUpBlobsResponse.Builder response = LookUpBlobsResponse.newBuilder();
         requested.forEach(blob ->
                 response.addBlobs(BlobProtoConverter.message(found.getOrDefault(blob, new BlobStatus.Unknown()))));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void forgetShards(ForgetShardsRequest request, StreamObserver<ForgetShardsResponse> observer) {
+    ForgetShardsResponse forgetShards(ForgetShardsRequest request) {
         Map<BlobId, List<ShardId>> deletedShards = new HashMap<>();
         request.getBlobsList()
                 .forEach(blob -> deletedShards.put(
                         read(blob.getBlobId(), IdBytesConverter::blob),
                         read(blob.getShardIdsList(), IdBytesConverter::shards)));
-        UnaryResponseSender.send(
-                observer,
-                ForgetShardsResponse.newBuilder()
-                        .addAllForgotten(IdBytesConverter.ofBlobs(blobs.forgetShards(deletedShards)))
-                        .build());
+        return ForgetShardsResponse.newBuilder()
+                .addAllForgotten(IdBytesConverter.ofBlobs(blobs.forgetShards(deletedShards)))
+                .build();
     }
 
-    @Override
-    public void swapShard(SwapShardRequest request, StreamObserver<SwapShardResponse> observer) {
+    SwapShardResponse swapShard(SwapShardRequest request) {
         boolean swapped = blobs.swapShard(
                 read(request.getBlobId(), IdBytesConverter::blob),
                 request.getSlot(),
                 Math.toIntExact(request.getPlacementVersion()),
                 read(request.getReplacement(), BlobProtoConverter::shard));
-        UnaryResponseSender.send(
-                observer, SwapShardResponse.newBuilder().setSwapped(swapped).build());
+        return SwapShardResponse.newBuilder().setSwapped(swapped).build();
     }
 
-    @Override
-    public void replaceShards(ReplaceShardsRequest request, StreamObserver<ReplaceShardsResponse> observer) {
+    ReplaceShardsResponse replaceShards(ReplaceShardsRequest request) {
         boolean replaced = blobs.replaceShards(
                 read(request.getReplacements(), BlobProtoConverter::layout),
                 request.getPlacementVersion(),
                 Duration.ofMillis(request.getKeepMillis()));
-        UnaryResponseSender.send(
-                observer,
-                ReplaceShardsResponse.newBuilder().setReplaced(replaced).build());
+        return ReplaceShardsResponse.newBuilder().setReplaced(replaced).build();
     }
 
-    @Override
-    public void listLiveBlobs(ListLiveBlobsRequest request, StreamObserver<ListLiveBlobsResponse> observer) {
+    ListLiveBlobsResponse listLiveBlobs(ListLiveBlobsRequest request) {
         ListLiveBlobsResponse.Builder response = ListLiveBlobsResponse.newBuilder();
         blobs.liveBlobs(
                         read(request.getAfter(), IdBytesConverter::blob),
                         read(request.getLast(), IdBytesConverter::blob),
                         ClampedPageSize.of(request.getLimit(), MAX_PLACEMENTS))
                 .forEach(blob -> response.addBlobs(BlobProtoConverter.message(blob)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void holdBlobs(HoldBlobsRequest request, StreamObserver<HoldBlobsResponse> observer) {
+    HoldBlobsResponse holdBlobs(HoldBlobsRequest request) {
         List<BlobId> dead = blobs.postponeDeletion(read(request.getBlobIdsList(), IdBytesConverter::blobs));
-        UnaryResponseSender.send(
-                observer,
-                HoldBlobsResponse.newBuilder()
-                        .addAllDead(dead.stream()
-                                .map(blob -> IdBytesConverter.of(blob))
-                                .toList())
-                        .setStayMillis(blobs.reclaimDelay().toMillis())
-                        .build());
+        return HoldBlobsResponse.newBuilder()
+                .addAllDead(dead.stream().map(blob -> IdBytesConverter.of(blob)).toList())
+                .setStayMillis(blobs.reclaimDelay().toMillis())
+                .build();
     }
 
-    @Override
-    public void noteDamage(NoteDamageRequest request, StreamObserver<NoteDamageResponse> observer) {
+    NoteDamageResponse noteDamage(NoteDamageRequest request) {
         BlobId blob = read(request.getBlobId(), IdBytesConverter::blob);
         LOG.info("Blob is damaged: {}, slots {}: {}", blob, request.getSlotsList(), request.getReason());
         blobs.noteDamage(blob);
-        UnaryResponseSender.send(observer, NoteDamageResponse.getDefaultInstance());
+        return NoteDamageResponse.getDefaultInstance();
     }
 
-    @Override
-    public void classifyShards(ClassifyShardsRequest request, StreamObserver<ClassifyShardsResponse> observer) {
+    ClassifyShardsResponse classifyShards(ClassifyShardsRequest request) {
         ClassifyShardsResponse.Builder response = ClassifyShardsResponse.newBuilder();
         DriveId drive = read(request.getDriveId(), DriveId::parse);
         List<ShardId> shards = read(request.getShardIdsList(), IdBytesConverter::shards);
@@ -173,23 +154,18 @@ final class BlobCatalogueService extends BlobCatalogueGrpc.BlobCatalogueImplBase
         } else {
             blobs.garbage(drive, shards).forEach(shard -> response.addGarbage(IdBytesConverter.of(shard)));
         }
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void describeCatalogue(
-            DescribeCatalogueRequest request, StreamObserver<DescribeCatalogueResponse> observer) {
+    DescribeCatalogueResponse describeCatalogue(DescribeCatalogueRequest request) {
         CatalogueStamp stamp = blobs.catalogueStamp();
-        UnaryResponseSender.send(
-                observer,
-                DescribeCatalogueResponse.newBuilder()
-                        .setCatalogueId(UuidBytes.of(stamp.catalogue()))
-                        .setEpoch(stamp.epoch())
-                        .build());
+        return DescribeCatalogueResponse.newBuilder()
+                .setCatalogueId(UuidBytes.of(stamp.catalogue()))
+                .setEpoch(stamp.epoch())
+                .build();
     }
 
-    @Override
-    public void noteBrokenShards(NoteBrokenShardsRequest request, StreamObserver<NoteBrokenShardsResponse> observer) {
+    NoteBrokenShardsResponse noteBrokenShards(NoteBrokenShardsRequest request) {
         DriveId drive = read(request.getDriveId(), DriveId::parse);
         int noted = blobs.noteBrokenShards(drive, read(request.getShardIdsList(), IdBytesConverter::shards));
         LOG.info(
@@ -198,31 +174,27 @@ final class BlobCatalogueService extends BlobCatalogueGrpc.BlobCatalogueImplBase
                 drive,
                 noted,
                 request.getReason());
-        UnaryResponseSender.send(
-                observer, NoteBrokenShardsResponse.newBuilder().setNoted(noted).build());
+        return NoteBrokenShardsResponse.newBuilder().setNoted(noted).build();
     }
 
-    @Override
-    public void listPlacements(ListPlacementsRequest request, StreamObserver<ListPlacementsResponse> observer) {
+    ListPlacementsResponse listPlacements(ListPlacementsRequest request) {
         int limit = ClampedPageSize.of(request.getLimit(), MAX_PLACEMENTS);
         List<BlobPlacement> page = blobs.placements(
                 request.getAfter().isEmpty() ? null : read(request.getAfter(), IdBytesConverter::blob), limit + 1);
         ListPlacementsResponse.Builder response =
                 ListPlacementsResponse.newBuilder().setMore(page.size() > limit);
         page.stream().limit(limit).map(BlobProtoConverter::message).forEach(response::addBlobs);
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void findObjectsOfBlobs(
-            FindObjectsOfBlobsRequest request, StreamObserver<FindObjectsOfBlobsResponse> observer) {
+    FindObjectsOfBlobsResponse findObjectsOfBlobs(FindObjectsOfBlobsRequest request) {
         BlobReferenceFinder.ReferencePage page =
                 referenceFinder.find(read(request.getBlobIdsList(), IdBytesConverter::blobs), request.getAfter());
         FindObjectsOfBlobsResponse.Builder response = FindObjectsOfBlobsResponse.newBuilder()
                 .setNext(page.next())
                 .setMore(!page.next().isEmpty());
         page.references().forEach(reference -> response.addObjects(message(reference)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
     private static ObjectOfBlobs message(BlobReferenceFinder.Reference reference) {
@@ -237,8 +209,7 @@ final class BlobCatalogueService extends BlobCatalogueGrpc.BlobCatalogueImplBase
         return message.build();
     }
 
-    @Override
-    public void noteSeenEpoch(NoteSeenEpochRequest request, StreamObserver<SweepState> observer) {
+    SweepState noteSeenEpoch(NoteSeenEpochRequest request) {
         DriveId drive = read(request.getDriveId(), DriveId::parse);
         boolean before = deletionHalt.state().isHalted();
         PostRestoreDeletionHalt.State after = deletionHalt.noteSeenEpoch(request.getEpoch());
@@ -250,20 +221,18 @@ final class BlobCatalogueService extends BlobCatalogueGrpc.BlobCatalogueImplBase
                     request.getEpoch(),
                     after.epoch());
         }
-        UnaryResponseSender.send(observer, message(after));
+        return message(after);
     }
 
-    @Override
-    public void getSweepState(GetSweepStateRequest request, StreamObserver<SweepState> observer) {
-        UnaryResponseSender.send(observer, message(deletionHalt.state()));
+    SweepState getSweepState(GetSweepStateRequest request) {
+        return message(deletionHalt.state());
     }
 
     /**
      * The audit log is in another database. The entry is written first, because an extra entry is better than a missing
      * one.
      */
-    @Override
-    public void resumeSweep(ResumeSweepRequest request, StreamObserver<SweepState> observer) {
+    SweepState resumeSweep(ResumeSweepRequest request) {
         PostRestoreDeletionHalt.State before = deletionHalt.state();
         String detail = before.isHalted()
                 ? "halted since " + before.haltedSince().get() + " at epoch " + before.epoch()
@@ -271,7 +240,7 @@ final class BlobCatalogueService extends BlobCatalogueGrpc.BlobCatalogueImplBase
                 : "was not halted";
         audit.ifPresent(log -> log.addEntry("sweep.resume", "catalogue", detail));
         LOG.warn("Sweep resumed: {}", detail);
-        UnaryResponseSender.send(observer, message(before.isHalted() ? deletionHalt.resume() : before));
+        return message(before.isHalted() ? deletionHalt.resume() : before);
     }
 
     private static SweepState message(PostRestoreDeletionHalt.State state) {
@@ -283,12 +252,10 @@ final class BlobCatalogueService extends BlobCatalogueGrpc.BlobCatalogueImplBase
                 .build();
     }
 
-    @Override
-    public void countShards(CountShardsRequest request, StreamObserver<CountShardsResponse> observer) {
+    CountShardsResponse countShards(CountShardsRequest request) {
         List<Long> counts = blobs.countShards(request.getDriveIdsList().stream()
                 .map(drive -> read(drive, DriveId::parse))
                 .toList());
-        UnaryResponseSender.send(
-                observer, CountShardsResponse.newBuilder().addAllCounts(counts).build());
+        return CountShardsResponse.newBuilder().addAllCounts(counts).build();
     }
 }

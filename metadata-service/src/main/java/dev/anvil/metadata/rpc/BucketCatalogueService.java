@@ -10,8 +10,8 @@ import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.bucket.BucketSettingsValidator;
 import dev.anvil.metadata.bucket.Buckets;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.CreateBucketRequest;
 import dev.anvil.metadata.v1.DeleteBucketRequest;
@@ -26,14 +26,11 @@ import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.credential.AuditActorContext;
-import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.springframework.stereotype.Component;
 
-@Component
-@ConditionalOnGlobalDatabase
-final class BucketCatalogueService extends BucketCatalogueGrpc.BucketCatalogueImplBase {
+@GlobalComponent
+final class BucketCatalogueService extends UnaryGrpcService {
     /** Smaller than other pages, because the settings of a bucket can be long. */
     private static final int MAX_PAGE_WITH_SETTINGS = 200;
 
@@ -43,14 +40,14 @@ final class BucketCatalogueService extends BucketCatalogueGrpc.BucketCatalogueIm
     private final DatabaseSpace space;
 
     BucketCatalogueService(Buckets buckets, RegionName ownRegion, AuditLog audit, DatabaseSpace space) {
+        super(BucketCatalogueGrpc.getServiceDescriptor());
         this.space = space;
         this.audit = audit;
         this.buckets = buckets;
         this.ownRegion = ownRegion;
     }
 
-    @Override
-    public void createBucket(CreateBucketRequest request, StreamObserver<dev.anvil.metadata.v1.Bucket> observer) {
+    dev.anvil.metadata.v1.Bucket createBucket(CreateBucketRequest request) {
         space.requireForAddition();
         NewBucket newBucket = new NewBucket(
                 read(request.getName(), BucketName::new),
@@ -58,28 +55,24 @@ final class BucketCatalogueService extends BucketCatalogueGrpc.BucketCatalogueIm
                 request.getRegion().isEmpty() ? ownRegion : read(request.getRegion(), RegionName::new),
                 read(request.getSettingsMap(), BucketSettingsValidator::requireValid));
         Bucket bucket = auditIfNamed("bucket.create", newBucket.name(), "created", () -> buckets.create(newBucket));
-        UnaryResponseSender.send(observer, BucketProtoConverter.message(bucket));
+        return BucketProtoConverter.message(bucket);
     }
 
-    @Override
-    public void lookUpBucket(LookUpBucketRequest request, StreamObserver<dev.anvil.metadata.v1.Bucket> observer) {
-        UnaryResponseSender.send(
-                observer, BucketProtoConverter.message(buckets.get(read(request.getName(), BucketName::new))));
+    dev.anvil.metadata.v1.Bucket lookUpBucket(LookUpBucketRequest request) {
+        return BucketProtoConverter.message(buckets.get(read(request.getName(), BucketName::new)));
     }
 
-    @Override
-    public void deleteBucket(DeleteBucketRequest request, StreamObserver<DeleteBucketResponse> observer) {
+    DeleteBucketResponse deleteBucket(DeleteBucketRequest request) {
         BucketName name = read(request.getName(), BucketName::new);
         TenantId owner = read(request.getTenantId(), TenantId::parse);
         DeleteBucketResponse response = auditIfNamed("bucket.delete", name, "deleted", () -> {
             buckets.delete(name, owner);
             return DeleteBucketResponse.getDefaultInstance();
         });
-        UnaryResponseSender.send(observer, response);
+        return response;
     }
 
-    @Override
-    public void listBuckets(ListBucketsRequest request, StreamObserver<ListBucketsResponse> observer) {
+    ListBucketsResponse listBuckets(ListBucketsRequest request) {
         Page<Bucket> page = buckets.list(
                 read(request.getTenantId(), TenantId::parse),
                 PostgresTextValidator.of("the prefix", request.getPrefix()),
@@ -87,12 +80,10 @@ final class BucketCatalogueService extends BucketCatalogueGrpc.BucketCatalogueIm
                 ClampedPageSize.of(request.getLimit(), Buckets.MAX_PAGE));
         ListBucketsResponse.Builder response = ListBucketsResponse.newBuilder().setMore(page.more());
         page.items().forEach(bucket -> response.addBuckets(BucketProtoConverter.message(bucket)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void putBucketSetting(
-            PutBucketSettingRequest request, StreamObserver<dev.anvil.metadata.v1.Bucket> observer) {
+    dev.anvil.metadata.v1.Bucket putBucketSetting(PutBucketSettingRequest request) {
         String setting = read(request.getSetting(), BucketSettingsValidator::requireValidName);
         String document = request.hasDocument() ? request.getDocument() : null;
         if (document != null) {
@@ -105,7 +96,7 @@ final class BucketCatalogueService extends BucketCatalogueGrpc.BucketCatalogueIm
                 : () -> buckets.putSetting(name, read(request.getTenantId(), TenantId::parse), setting, document);
         String detail = setting + (document == null ? " removed" : request.getPublicPolicy() ? " set, public" : " set");
         Bucket bucket = auditIfNamed("bucket.setting", name, detail, change);
-        UnaryResponseSender.send(observer, BucketProtoConverter.message(bucket));
+        return BucketProtoConverter.message(bucket);
     }
 
     /** Changes of buckets consist of several transactions, which must not be joined. */
@@ -113,8 +104,7 @@ final class BucketCatalogueService extends BucketCatalogueGrpc.BucketCatalogueIm
         return AuditActorContext.isNamed() ? audit.attempt(action, bucket.value(), detail, change) : change.get();
     }
 
-    @Override
-    public void listAllBuckets(ListAllBucketsRequest request, StreamObserver<ListBucketsResponse> observer) {
+    ListBucketsResponse listAllBuckets(ListAllBucketsRequest request) {
         Page<Bucket> page = buckets.listAll(
                 PostgresTextValidator.of("the tenant", request.getTenant()),
                 PostgresTextValidator.of("the prefix", request.getPrefix()),
@@ -122,11 +112,10 @@ final class BucketCatalogueService extends BucketCatalogueGrpc.BucketCatalogueIm
                 ClampedPageSize.of(request.getLimit(), MAX_PAGE_WITH_SETTINGS));
         ListBucketsResponse.Builder response = ListBucketsResponse.newBuilder().setMore(page.more());
         page.items().forEach(bucket -> response.addBuckets(BucketProtoConverter.message(bucket)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void updateBucket(UpdateBucketRequest request, StreamObserver<dev.anvil.metadata.v1.Bucket> observer) {
+    dev.anvil.metadata.v1.Bucket updateBucket(UpdateBucketRequest request) {
         Bucket bucket = audit.change(
                 "bucket.update",
                 request.getName(),
@@ -134,6 +123,6 @@ final class BucketCatalogueService extends BucketCatalogueGrpc.BucketCatalogueIm
                 () -> buckets.setQuota(
                         read(request.getName(), BucketName::new),
                         read(request.getQuota(), QuotaProtoConverter::change)));
-        UnaryResponseSender.send(observer, BucketProtoConverter.message(bucket));
+        return BucketProtoConverter.message(bucket);
     }
 }

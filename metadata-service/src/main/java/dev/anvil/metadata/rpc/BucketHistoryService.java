@@ -36,9 +36,9 @@ import dev.anvil.api.v1.UndeleteRequest;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.bucket.Buckets;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.history.Branches;
 import dev.anvil.metadata.history.BucketChangeRequest;
 import dev.anvil.metadata.history.BucketChanges;
@@ -52,19 +52,16 @@ import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.ServiceFailure;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 
 /** Executes the calls for the history of buckets that a gateway has authorized. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 @ConditionalOnRegionalDatabase
-final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBase {
+final class BucketHistoryService extends UnaryGrpcService {
     /** How long a call works on a change before it returns. */
     static final Duration CHANGE_WAIT = Duration.ofSeconds(2);
 
@@ -88,6 +85,7 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
             HistoryQuotas quotas,
             AuditLog audit,
             DatabaseSpace space) {
+        super(HistoryServiceGrpc.getServiceDescriptor());
         this.buckets = buckets;
         this.histories = histories;
         this.changes = changes;
@@ -99,11 +97,8 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
         this.space = space;
     }
 
-    @Override
-    public void getHistory(GetHistoryRequest request, StreamObserver<History> observer) {
-        UnaryResponseSender.send(
-                observer,
-                describe(bucket(request.getBucket(), request.getTenantId()).id()));
+    History getHistory(GetHistoryRequest request) {
+        return describe(bucket(request.getBucket(), request.getTenantId()).id());
     }
 
     private History describe(BucketId bucket) {
@@ -116,8 +111,7 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
         return history.build();
     }
 
-    @Override
-    public void putHistorySettings(PutHistorySettingsRequest request, StreamObserver<History> observer) {
+    History putHistorySettings(PutHistorySettingsRequest request) {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         Duration retention = request.hasRetention() ? HistoryProtoConverter.duration(request.getRetention()) : null;
         BucketHistories.requireValidRetention(retention);
@@ -135,11 +129,10 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
             String detail = retention == null ? "default" : retention.toSeconds() + " s";
             record("history.retention", bucket, detail, () -> histories.setRetention(bucket.id(), retention));
         }
-        UnaryResponseSender.send(observer, describe(bucket.id()));
+        return describe(bucket.id());
     }
 
-    @Override
-    public void restore(RestoreRequest request, StreamObserver<ChangeResponse> observer) {
+    ChangeResponse restore(RestoreRequest request) {
         Bucket source = bucket(request.getBucket(), request.getTenantId());
         Bucket target =
                 request.getTargetBucket().isEmpty() ? source : bucket(request.getTargetBucket(), request.getTenantId());
@@ -153,11 +146,10 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
                 prefix(request.getPrefix()),
                 request.getSingleKey());
         String detail = source.name() + "/" + change.prefix() + " as it was at " + (at == null ? "the present" : at);
-        UnaryResponseSender.send(observer, execute(change, request.getOptions(), "bucket.restore", target, detail));
+        return execute(change, request.getOptions(), "bucket.restore", target, detail);
     }
 
-    @Override
-    public void undelete(UndeleteRequest request, StreamObserver<ChangeResponse> observer) {
+    ChangeResponse undelete(UndeleteRequest request) {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         BucketChangeRequest change = BucketChangeRequest.undelete(
                 bucket.id(),
@@ -165,16 +157,15 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
                 prefix(request.getPrefix()),
                 request.getSingleKey());
         String detail = bucket.name() + "/" + change.prefix();
-        UnaryResponseSender.send(observer, execute(change, request.getOptions(), "object.undelete", bucket, detail));
+        return execute(change, request.getOptions(), "object.undelete", bucket, detail);
     }
 
-    @Override
-    public void merge(MergeRequest request, StreamObserver<ChangeResponse> observer) {
+    ChangeResponse merge(MergeRequest request) {
         Bucket branch = bucket(request.getBucket(), request.getTenantId());
         Bucket target = bucket(request.getTargetBucket(), request.getTenantId());
         BucketChangeRequest change = BucketChangeRequest.merge(target.id(), branch.id(), request.getOverwrite());
         String detail = "started from " + branch.name() + (change.overwrite() ? ", overwriting conflicts" : "");
-        UnaryResponseSender.send(observer, execute(change, request.getOptions(), "branch.merge", target, detail));
+        return execute(change, request.getOptions(), "branch.merge", target, detail);
     }
 
     private ChangeResponse execute(
@@ -200,16 +191,14 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
                 changes.preview(change, read(pageToken, HistoryProtoConverter::pageStart)));
     }
 
-    @Override
-    public void getChange(GetChangeRequest request, StreamObserver<BucketChange> observer) {
+    BucketChange getChange(GetChangeRequest request) {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         UUID id = read(request.getChangeId(), UUID::fromString);
-        UnaryResponseSender.send(observer, HistoryProtoConverter.message(changes.await(bucket.id(), id, CHANGE_WAIT)));
+        return HistoryProtoConverter.message(changes.await(bucket.id(), id, CHANGE_WAIT));
     }
 
     /** The differences between two states are those that a restore of the second one would make to the first one. */
-    @Override
-    public void diff(DiffRequest request, StreamObserver<Differences> observer) {
+    Differences diff(DiffRequest request) {
         Bucket first = bucket(request.getBucket(), request.getTenantId());
         Bucket second =
                 request.getOtherBucket().isEmpty() ? first : bucket(request.getOtherBucket(), request.getTenantId());
@@ -218,21 +207,18 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
                 new BucketId(second.id().value(), pointInTime(request.getOtherAt())),
                 prefix(request.getPrefix()),
                 false);
-        UnaryResponseSender.send(observer, preview(change, request.getPageToken()));
+        return preview(change, request.getPageToken());
     }
 
-    @Override
-    public void purgeObject(PurgeObjectRequest request, StreamObserver<PurgeObjectResponse> observer) {
+    PurgeObjectResponse purgeObject(PurgeObjectRequest request) {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         ObjectKey key = read(request.getKey(), ObjectKey::new);
         long versions = audit.attempt(
                 "object.purge", bucket.name().value(), key.value(), () -> histories.purge(bucket.id(), key));
-        UnaryResponseSender.send(
-                observer, PurgeObjectResponse.newBuilder().setVersions(versions).build());
+        return PurgeObjectResponse.newBuilder().setVersions(versions).build();
     }
 
-    @Override
-    public void createSnapshot(CreateSnapshotRequest request, StreamObserver<Snapshot> observer) {
+    Snapshot createSnapshot(CreateSnapshotRequest request) {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         PointInTime.SnapshotName name =
                 request.getName().isEmpty() ? snapshots.defaultName() : snapshotName(request.getName());
@@ -240,11 +226,10 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
         String detail = lock == null ? name.value() : name + ", locked until " + lock;
         BucketSnapshots.Snapshot created = audit.attempt(
                 "snapshot.create", bucket.name().value(), detail, () -> snapshots.create(bucket.id(), name, lock));
-        UnaryResponseSender.send(observer, HistoryProtoConverter.message(created, bucket.name()));
+        return HistoryProtoConverter.message(created, bucket.name());
     }
 
-    @Override
-    public void lockSnapshot(LockSnapshotRequest request, StreamObserver<Snapshot> observer) {
+    Snapshot lockSnapshot(LockSnapshotRequest request) {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         PointInTime.SnapshotName name = snapshotName(request.getName());
         Instant until = HistoryProtoConverter.instant(request.getLockedUntil());
@@ -253,29 +238,26 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
                 bucket.name().value(),
                 name + " until " + until,
                 () -> snapshots.lock(bucket.id(), name, until));
-        UnaryResponseSender.send(observer, HistoryProtoConverter.message(locked, bucket.name()));
+        return HistoryProtoConverter.message(locked, bucket.name());
     }
 
-    @Override
-    public void listSnapshots(ListSnapshotsRequest request, StreamObserver<ListSnapshotsResponse> observer) {
+    ListSnapshotsResponse listSnapshots(ListSnapshotsRequest request) {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         ListSnapshotsResponse.Builder response = ListSnapshotsResponse.newBuilder();
         snapshots
                 .list(bucket.id())
                 .forEach(one -> response.addSnapshots(HistoryProtoConverter.message(one, bucket.name())));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void deleteSnapshot(DeleteSnapshotRequest request, StreamObserver<DeleteSnapshotResponse> observer) {
+    DeleteSnapshotResponse deleteSnapshot(DeleteSnapshotRequest request) {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         PointInTime.SnapshotName name = snapshotName(request.getName());
         record("snapshot.delete", bucket, name.value(), () -> snapshots.delete(bucket.id(), name));
-        UnaryResponseSender.send(observer, DeleteSnapshotResponse.getDefaultInstance());
+        return DeleteSnapshotResponse.getDefaultInstance();
     }
 
-    @Override
-    public void createBranch(CreateBranchRequest request, StreamObserver<CreateBranchResponse> observer) {
+    CreateBranchResponse createBranch(CreateBranchRequest request) {
         space.requireForAddition();
         Bucket base = bucket(request.getBucket(), request.getTenantId());
         BucketName name = read(request.getBranch(), BucketName::new);
@@ -288,44 +270,37 @@ final class BucketHistoryService extends HistoryServiceGrpc.HistoryServiceImplBa
                 name.value(),
                 "from " + base.name(),
                 () -> branches.create(base, at, name, lifetime, quota));
-        UnaryResponseSender.send(
-                observer,
-                CreateBranchResponse.newBuilder()
-                        .setBranch(HistoryProtoConverter.message(branch))
-                        .build());
+        return CreateBranchResponse.newBuilder()
+                .setBranch(HistoryProtoConverter.message(branch))
+                .build();
     }
 
-    @Override
-    public void listBranches(ListBranchesRequest request, StreamObserver<ListBranchesResponse> observer) {
+    ListBranchesResponse listBranches(ListBranchesRequest request) {
         ListBranchesResponse.Builder response = ListBranchesResponse.newBuilder();
         branches.list(bucket(request.getBucket(), request.getTenantId()).id())
                 .forEach(branch -> response.addBranches(HistoryProtoConverter.message(branch)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void deleteBranch(DeleteBranchRequest request, StreamObserver<DeleteBranchResponse> observer) {
+    DeleteBranchResponse deleteBranch(DeleteBranchRequest request) {
         Bucket branch = bucket(request.getBucket(), request.getTenantId());
         record("branch.delete", branch, "deleted", () -> branches.delete(branch.id()));
-        UnaryResponseSender.send(observer, DeleteBranchResponse.getDefaultInstance());
+        return DeleteBranchResponse.getDefaultInstance();
     }
 
-    @Override
-    public void listDeletedBuckets(
-            ListDeletedBucketsRequest request, StreamObserver<ListDeletedBucketsResponse> observer) {
+    ListDeletedBucketsResponse listDeletedBuckets(ListDeletedBucketsRequest request) {
         ListDeletedBucketsResponse.Builder response = ListDeletedBucketsResponse.newBuilder();
         buckets.listDeleted(read(request.getTenantId(), TenantId::parse))
                 .forEach(bucket -> response.addBuckets(HistoryProtoConverter.message(bucket)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void undeleteBucket(UndeleteBucketRequest request, StreamObserver<History> observer) {
+    History undeleteBucket(UndeleteBucketRequest request) {
         BucketName name = read(request.getBucket(), BucketName::new);
         TenantId tenant = read(request.getTenantId(), TenantId::parse);
         Bucket bucket =
                 audit.attempt("bucket.undelete", name.value(), "brought back", () -> buckets.undelete(name, tenant));
-        UnaryResponseSender.send(observer, describe(bucket.id()));
+        return describe(bucket.id());
     }
 
     private Bucket bucket(String name, String tenant) {

@@ -6,22 +6,21 @@ import dev.anvil.metadata.v1.CatalogueHealthGrpc;
 import dev.anvil.metadata.v1.CheckDatabasesRequest;
 import dev.anvil.metadata.v1.CheckDatabasesResponse;
 import dev.anvil.metadata.v1.DatabaseState;
-import io.grpc.stub.StreamObserver;
 import java.util.Locale;
 import org.springframework.stereotype.Component;
 
 @Component
-final class CatalogueHealthService extends CatalogueHealthGrpc.CatalogueHealthImplBase {
+final class CatalogueHealthService extends UnaryGrpcService {
     private final DatabaseHealth databases;
     private final DatabaseSpace space;
 
     CatalogueHealthService(DatabaseHealth databases, DatabaseSpace space) {
+        super(CatalogueHealthGrpc.getServiceDescriptor());
         this.databases = databases;
         this.space = space;
     }
 
-    @Override
-    public void checkDatabases(CheckDatabasesRequest request, StreamObserver<CheckDatabasesResponse> observer) {
+    CheckDatabasesResponse checkDatabases(CheckDatabasesRequest request) {
         CheckDatabasesResponse.Builder response =
                 CheckDatabasesResponse.newBuilder().setFull(space.isFull());
         databases
@@ -30,6 +29,6 @@ final class CatalogueHealthService extends CatalogueHealthGrpc.CatalogueHealthIm
                         .setName(state.schema().name().toLowerCase(Locale.ROOT))
                         .setAnswers(state.reachable())
                         .setNeeded(state.required())));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 }

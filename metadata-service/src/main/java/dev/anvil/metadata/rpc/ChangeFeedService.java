@@ -1,16 +1,14 @@
 package dev.anvil.metadata.rpc;
 
 import dev.anvil.metadata.change.ChangeBroadcaster;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.v1.Change;
 import dev.anvil.metadata.v1.ChangeFeedGrpc;
 import dev.anvil.metadata.v1.WatchChangesRequest;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import org.springframework.stereotype.Component;
 
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 final class ChangeFeedService extends ChangeFeedGrpc.ChangeFeedImplBase {
     private final ChangeBroadcaster hub;
     private final ShutdownSignal shutdown;

@@ -1,10 +1,6 @@
 package dev.anvil.metadata.rpc;
 
-import dev.anvil.metadata.change.CacheInvalidation.BucketChanged;
-import dev.anvil.metadata.change.CacheInvalidation.CredentialChanged;
-import dev.anvil.metadata.change.CacheInvalidation.EverythingChanged;
-import dev.anvil.metadata.change.CacheInvalidation.IdentitiesChanged;
-import dev.anvil.metadata.change.CacheInvalidation.RoleChanged;
+import dev.anvil.metadata.change.CacheInvalidation;
 import dev.anvil.metadata.change.ChangeBroadcaster;
 import dev.anvil.metadata.change.WatcherChangeQueue;
 import dev.anvil.metadata.v1.Change;
@@ -51,7 +47,7 @@ final class ChangeStream {
         lock.lock();
         try {
             while (!closed && observer.isReady()) {
-                Optional<dev.anvil.metadata.change.CacheInvalidation> next = queue.next();
+                Optional<CacheInvalidation> next = queue.next();
                 if (next.isEmpty()) {
                     return;
                 }
@@ -97,17 +93,13 @@ final class ChangeStream {
         shutdown.removeListener(onShutdown);
     }
 
-    private static Change toProto(dev.anvil.metadata.change.CacheInvalidation change) {
-        return switch (change) {
-            case BucketChanged bucket ->
-                Change.newBuilder().setBucketName(bucket.bucketName()).build();
-            case CredentialChanged credential ->
-                Change.newBuilder().setClientId(credential.clientId()).build();
-            case RoleChanged role ->
-                Change.newBuilder().setRoleId(role.roleId()).build();
-            case IdentitiesChanged identities ->
-                Change.newBuilder().setTenantId(identities.tenantId()).build();
-            case EverythingChanged _ -> Change.newBuilder().setEverything(true).build();
+    private static Change toProto(CacheInvalidation change) {
+        return switch (change.kind()) {
+            case BUCKET -> Change.newBuilder().setBucketName(change.subject()).build();
+            case CREDENTIAL -> Change.newBuilder().setClientId(change.subject()).build();
+            case ROLE -> Change.newBuilder().setRoleId(change.subject()).build();
+            case IDENTITIES -> Change.newBuilder().setTenantId(change.subject()).build();
+            case EVERYTHING -> Change.newBuilder().setEverything(true).build();
         };
     }
 }

@@ -4,9 +4,9 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.catalogue.peer.IdBytesConverter;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.history.Branches;
 import dev.anvil.metadata.history.BucketChangeRequest;
 import dev.anvil.metadata.history.BucketChanges;
@@ -19,63 +19,51 @@ import dev.anvil.metadata.v1.HistoryCatalogueGrpc;
 import dev.anvil.metadata.v1.PublishStagingBucketRequest;
 import dev.anvil.metadata.v1.StagingBucket;
 import dev.anvil.model.BucketId;
-import io.grpc.stub.StreamObserver;
 import java.util.UUID;
-import org.springframework.stereotype.Component;
 
 /** Staging buckets for gateways, and the deletion of history for workers. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 @ConditionalOnRegionalDatabase
-final class HistoryCatalogueService extends HistoryCatalogueGrpc.HistoryCatalogueImplBase {
+final class HistoryCatalogueService extends UnaryGrpcService {
     private final Branches branches;
     private final BucketChanges changes;
     private final HistoryExpiry expiry;
     private final DatabaseSpace space;
 
     HistoryCatalogueService(Branches branches, BucketChanges changes, HistoryExpiry expiry, DatabaseSpace space) {
+        super(HistoryCatalogueGrpc.getServiceDescriptor());
         this.branches = branches;
         this.changes = changes;
         this.expiry = expiry;
         this.space = space;
     }
 
-    @Override
-    public void createStagingBucket(CreateStagingBucketRequest request, StreamObserver<StagingBucket> observer) {
+    StagingBucket createStagingBucket(CreateStagingBucketRequest request) {
         space.requireForAddition();
-        UnaryResponseSender.send(
-                observer,
-                StagingBucket.newBuilder()
-                        .setBucketId(IdBytesConverter.of(branches.createStagingBucket()))
-                        .build());
+        return StagingBucket.newBuilder()
+                .setBucketId(IdBytesConverter.of(branches.createStagingBucket()))
+                .build();
     }
 
-    @Override
-    public void publishStagingBucket(PublishStagingBucketRequest request, StreamObserver<BucketChange> observer) {
+    BucketChange publishStagingBucket(PublishStagingBucketRequest request) {
         space.requireForAddition();
         BucketId target = read(request.getTargetBucketId(), IdBytesConverter::bucket);
         UUID id = changes.start(
                 BucketChangeRequest.extract(target, read(request.getStagingBucketId(), IdBytesConverter::bucket)),
                 HistoryProtoConverter.retention(request.getOptions()));
-        UnaryResponseSender.send(
-                observer, HistoryProtoConverter.message(changes.await(target, id, BucketHistoryService.CHANGE_WAIT)));
+        return HistoryProtoConverter.message(changes.await(target, id, BucketHistoryService.CHANGE_WAIT));
     }
 
-    @Override
-    public void deleteStagingBucket(StagingBucket request, StreamObserver<DeleteStagingBucketResponse> observer) {
+    DeleteStagingBucketResponse deleteStagingBucket(StagingBucket request) {
         branches.delete(read(request.getBucketId(), IdBytesConverter::bucket));
-        UnaryResponseSender.send(observer, DeleteStagingBucketResponse.getDefaultInstance());
+        return DeleteStagingBucketResponse.getDefaultInstance();
     }
 
-    @Override
-    public void dropOldestHistory(
-            DropOldestHistoryRequest request, StreamObserver<DropOldestHistoryResponse> observer) {
+    DropOldestHistoryResponse dropOldestHistory(DropOldestHistoryRequest request) {
         HistoryExpiry.Dropped dropped = expiry.dropOldest(request.getBytes());
-        UnaryResponseSender.send(
-                observer,
-                DropOldestHistoryResponse.newBuilder()
-                        .setBytes(dropped.bytes())
-                        .setExhausted(dropped.exhausted())
-                        .build());
+        return DropOldestHistoryResponse.newBuilder()
+                .setBytes(dropped.bytes())
+                .setExhausted(dropped.exhausted())
+                .build();
     }
 }

@@ -4,6 +4,8 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.app.Apps;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.iam.IamActionExecutor;
 import dev.anvil.metadata.iam.IamActionResponse;
 import dev.anvil.metadata.iam.OidcProviderRows;
@@ -29,14 +31,11 @@ import dev.anvil.metadata.v1.Role;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
-import io.grpc.stub.StreamObserver;
 import java.util.Objects;
 import java.util.Optional;
-import org.springframework.stereotype.Component;
 
-@Component
-@ConditionalOnGlobalDatabase
-final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatalogueImplBase {
+@GlobalComponent
+final class IdentityCatalogueService extends UnaryGrpcService {
     private final IamActionExecutor actions;
     private final IdentityRows identities;
     private final AuthorizationLookup authorizationLookup;
@@ -49,6 +48,7 @@ final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatal
             AuthorizationLookup authorizationLookup,
             OidcProviderRows providers,
             Tenants tenants) {
+        super(IdentityCatalogueGrpc.getServiceDescriptor());
         this.actions = actions;
         this.identities = identities;
         this.authorizationLookup = authorizationLookup;
@@ -56,8 +56,7 @@ final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatal
         this.tenants = tenants;
     }
 
-    @Override
-    public void callIam(IamRequest request, StreamObserver<IamResponse> observer) {
+    IamResponse callIam(IamRequest request) {
         IamActionResponse result = actions.execute(
                 read(request.getTenantId(), TenantId::parse),
                 request.getAction(),
@@ -69,11 +68,10 @@ final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatal
         if (result.error() != null) {
             response.setErrorCode(result.error().code());
         }
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void lookUpRole(LookUpRoleRequest request, StreamObserver<Role> observer) {
+    Role lookUpRole(LookUpRoleRequest request) {
         Optional<Identity> found = switch (request.getRoleCase()) {
             case ROLE_ID -> identities.findByUniqueId(PostgresTextValidator.of("the role id", request.getRoleId()));
             case ARN -> identities.findRole(PostgresTextValidator.of("the ARN", request.getArn()));
@@ -81,7 +79,7 @@ final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatal
         };
         Identity role = found.filter(identity -> identity.role() != null)
                 .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the role does not exist"));
-        UnaryResponseSender.send(observer, toProto(role));
+        return toProto(role);
     }
 
     private Role toProto(Identity identity) {
@@ -100,8 +98,7 @@ final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatal
                 .build();
     }
 
-    @Override
-    public void lookUpIdentity(LookUpIdentityRequest request, StreamObserver<dev.anvil.metadata.v1.Identity> observer) {
+    dev.anvil.metadata.v1.Identity lookUpIdentity(LookUpIdentityRequest request) {
         IdentityKind kind = switch (request.getNameCase()) {
             case USER_NAME -> IdentityKind.USER;
             case GROUP_NAME -> IdentityKind.GROUP;
@@ -114,49 +111,37 @@ final class IdentityCatalogueService extends IdentityCatalogueGrpc.IdentityCatal
                 .find(tenant.id().value(), kind, PostgresTextValidator.of("the name", name))
                 .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the " + kind.lowerCaseName() + " does not exist"));
         AuthorizationDetails authorization = authorizationLookup.find(identity.identityId());
-        UnaryResponseSender.send(
-                observer,
-                dev.anvil.metadata.v1.Identity.newBuilder()
+        return dev.anvil.metadata.v1.Identity.newBuilder()
                         .setArn(identity.arn(tenant.accountId()))
                         .setPolicies(IdentityProtoConverter.policies(authorization))
                         .addAllTags(IdentityProtoConverter.tags(authorization))
                         .setBoundaryArn(Objects.requireNonNullElse(identity.boundary(), ""))
-                        .build());
+                        .build();
     }
 
-    @Override
-    public void checkPolicyReferences(PolicyReferencesRequest request, StreamObserver<PolicyReferences> observer) {
+    PolicyReferences checkPolicyReferences(PolicyReferencesRequest request) {
         boolean referenced = identities.isReferencedByPolicies(
                 read(request.getTenantId(), TenantId::parse).value(),
                 PostgresTextValidator.of("the name", request.getName()));
-        UnaryResponseSender.send(
-                observer,
-                PolicyReferences.newBuilder().setReferenced(referenced).build());
+        return PolicyReferences.newBuilder().setReferenced(referenced).build();
     }
 
-    @Override
-    public void lookUpPolicy(LookUpPolicyRequest request, StreamObserver<PolicyDocument> observer) {
+    PolicyDocument lookUpPolicy(LookUpPolicyRequest request) {
         String arn = PostgresTextValidator.of("the ARN", request.getArn());
         String document = actions.policyDocument(
                         read(request.getTenantId(), TenantId::parse), arn, request.getVersion())
                 .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the policy does not exist"));
-        UnaryResponseSender.send(
-                observer,
-                PolicyDocument.newBuilder().setName(arn).setDocument(document).build());
+        return PolicyDocument.newBuilder().setName(arn).setDocument(document).build();
     }
 
-    @Override
-    public void lookUpIdentityProvider(
-            LookUpIdentityProviderRequest request, StreamObserver<IdentityProvider> observer) {
-        UnaryResponseSender.send(
-                observer,
-                providers
-                        .findByArn(PostgresTextValidator.of("the ARN", request.getArn()))
-                        .map(provider -> IdentityProvider.newBuilder()
-                                .setArn(provider.arn())
-                                .setUrl(provider.url())
-                                .addAllClientIds(provider.clientIds())
-                                .build())
-                        .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the identity provider does not exist")));
+    IdentityProvider lookUpIdentityProvider(LookUpIdentityProviderRequest request) {
+        return providers
+                .findByArn(PostgresTextValidator.of("the ARN", request.getArn()))
+                .map(provider -> IdentityProvider.newBuilder()
+                        .setArn(provider.arn())
+                        .setUrl(provider.url())
+                        .addAllClientIds(provider.clientIds())
+                        .build())
+                .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the identity provider does not exist"));
     }
 }

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.rpc;
 
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.AccessKeys;
 import dev.anvil.metadata.secret.EncryptionKeyCheck;
 import dev.anvil.metadata.secret.SecretEncryptor;
@@ -12,16 +12,13 @@ import dev.anvil.metadata.v1.ListKeysRequest;
 import dev.anvil.metadata.v1.ListKeysResponse;
 import dev.anvil.metadata.v1.RotateKeysRequest;
 import dev.anvil.metadata.v1.RotateKeysResponse;
-import io.grpc.stub.StreamObserver;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.springframework.stereotype.Component;
 
-@Component
-@ConditionalOnGlobalDatabase
-final class KeyRingService extends KeyRingGrpc.KeyRingImplBase {
+@GlobalComponent
+final class KeyRingService extends UnaryGrpcService {
     private final SecretEncryptor encryptor;
     private final AccessKeys keys;
     private final Settings settings;
@@ -30,6 +27,7 @@ final class KeyRingService extends KeyRingGrpc.KeyRingImplBase {
 
     KeyRingService(
             SecretEncryptor encryptor, AccessKeys keys, Settings settings, EncryptionKeyCheck check, AuditLog audit) {
+        super(KeyRingGrpc.getServiceDescriptor());
         this.encryptor = encryptor;
         this.keys = keys;
         this.settings = settings;
@@ -37,8 +35,7 @@ final class KeyRingService extends KeyRingGrpc.KeyRingImplBase {
         this.audit = audit;
     }
 
-    @Override
-    public void listKeys(ListKeysRequest request, StreamObserver<ListKeysResponse> observer) {
+    ListKeysResponse listKeys(ListKeysRequest request) {
         Map<String, Long> counts = new TreeMap<>(keys.countByKey());
         settings.countByKey().forEach((key, count) -> counts.merge(key, count, Long::sum));
         Set<String> ids = new LinkedHashSet<>(encryptor.keyIds());
@@ -49,20 +46,17 @@ final class KeyRingService extends KeyRingGrpc.KeyRingImplBase {
                 .setFirst(id.equals(encryptor.keyId()))
                 .setHeld(encryptor.keyIds().contains(id))
                 .setSecrets(counts.getOrDefault(id, 0L))));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
     /** Runs in many small transactions to avoid long locks, and is recorded in the audit log at the end. */
-    @Override
-    public void rotateKeys(RotateKeysRequest request, StreamObserver<RotateKeysResponse> observer) {
+    RotateKeysResponse rotateKeys(RotateKeysRequest request) {
         long changed = keys.reencrypt() + settings.reencrypt();
         check.reencrypt(encryptor);
         audit.addEntry("keys.rotate", encryptor.keyId(), changed + " secrets re-encrypted");
-        UnaryResponseSender.send(
-                observer,
-                RotateKeysResponse.newBuilder()
-                        .setKeyId(encryptor.keyId())
-                        .setChanged(changed)
-                        .build());
+        return RotateKeysResponse.newBuilder()
+                .setKeyId(encryptor.keyId())
+                .setChanged(changed)
+                .build();
     }
 }

@@ -12,8 +12,8 @@ import dev.anvil.catalogue.peer.ListingProtoConverter;
 import dev.anvil.catalogue.peer.ObjectProtoConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.catalogue.peer.VersionProtectionProtoConverter;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.listing.ObjectListings;
 import dev.anvil.metadata.object.ObjectCommits;
 import dev.anvil.metadata.object.ObjectDeletions;
@@ -42,15 +42,12 @@ import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.ServiceFailure;
-import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.stream.Stream;
-import org.springframework.stereotype.Component;
 
 /** The gRPC service for objects of the region. */
-@Component
-@ConditionalOnRegionalDatabase
-final class ObjectCatalogueService extends ObjectCatalogueGrpc.ObjectCatalogueImplBase {
+@RegionalComponent
+final class ObjectCatalogueService extends UnaryGrpcService {
     private final ObjectCommits commits;
     private final ObjectLookups lookups;
     private final ObjectDeletions deletions;
@@ -67,6 +64,7 @@ final class ObjectCatalogueService extends ObjectCatalogueGrpc.ObjectCatalogueIm
             ObjectPartListings parts,
             ObjectListings listings,
             DatabaseSpace space) {
+        super(ObjectCatalogueGrpc.getServiceDescriptor());
         this.commits = commits;
         this.lookups = lookups;
         this.deletions = deletions;
@@ -76,35 +74,25 @@ final class ObjectCatalogueService extends ObjectCatalogueGrpc.ObjectCatalogueIm
         this.space = space;
     }
 
-    @Override
-    public void commitObject(CommitObjectRequest request, StreamObserver<CommitObjectResponse> observer) {
+    CommitObjectResponse commitObject(CommitObjectRequest request) {
         space.requireForAddition();
-        UnaryResponseSender.send(
-                observer, ObjectProtoConverter.message(commits.commit(read(request, ObjectProtoConverter::commit))));
+        return ObjectProtoConverter.message(commits.commit(read(request, ObjectProtoConverter::commit)));
     }
 
-    @Override
-    public void lookUpObject(LookUpObjectRequest request, StreamObserver<ObjectVersion> observer) {
-        UnaryResponseSender.send(
-                observer,
-                ObjectProtoConverter.message(lookups.lookUp(
-                        read(request.getBucketId(), IdBytesConverter::bucketToRead),
-                        read(request.getKey(), ObjectKey::new),
-                        request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null,
-                        request.hasBytes() ? read(request.getBytes(), ObjectProtoConverter::selection) : null)));
+    ObjectVersion lookUpObject(LookUpObjectRequest request) {
+        return ObjectProtoConverter.message(lookups.lookUp(
+                read(request.getBucketId(), IdBytesConverter::bucketToRead),
+                read(request.getKey(), ObjectKey::new),
+                request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null,
+                request.hasBytes() ? read(request.getBytes(), ObjectProtoConverter::selection) : null));
     }
 
-    @Override
-    public void deleteObject(DeleteObjectRequest request, StreamObserver<DeleteObjectResponse> observer) {
-        UnaryResponseSender.send(
-                observer,
-                ObjectProtoConverter.message(deletions.delete(
-                        read(request.getBucketId(), IdBytesConverter::bucket),
-                        read(request, ObjectProtoConverter::deletion))));
+    DeleteObjectResponse deleteObject(DeleteObjectRequest request) {
+        return ObjectProtoConverter.message(deletions.delete(
+                read(request.getBucketId(), IdBytesConverter::bucket), read(request, ObjectProtoConverter::deletion)));
     }
 
-    @Override
-    public void deleteObjects(DeleteObjectsRequest request, StreamObserver<DeleteObjectsResponse> observer) {
+    DeleteObjectsResponse deleteObjects(DeleteObjectsRequest request) {
         PageLimit.require(request.getDeletionsCount());
         DeleteObjectsResponse.Builder response = DeleteObjectsResponse.newBuilder();
         deletions
@@ -114,18 +102,15 @@ final class ObjectCatalogueService extends ObjectCatalogueGrpc.ObjectCatalogueIm
                                 .map(deletion -> read(deletion, ObjectProtoConverter::deletion))
                                 .toList())
                 .forEach(result -> response.addResults(ObjectProtoConverter.message(result)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void copyObject(CopyObjectRequest request, StreamObserver<CommitObjectResponse> observer) {
+    CommitObjectResponse copyObject(CopyObjectRequest request) {
         space.requireForAddition();
-        UnaryResponseSender.send(
-                observer, ObjectProtoConverter.message(commits.copy(read(request, ObjectProtoConverter::copy))));
+        return ObjectProtoConverter.message(commits.copy(read(request, ObjectProtoConverter::copy)));
     }
 
-    @Override
-    public void updateObject(UpdateObjectRequest request, StreamObserver<UpdateObjectResponse> observer) {
+    UpdateObjectResponse updateObject(UpdateObjectRequest request) {
         space.requireForAddition();
         boolean changesLock = request.hasRetention() || request.hasLegalHold();
         if (Stream.of(changesLock, request.hasTags(), request.hasAcl(), request.hasReplica())
@@ -159,13 +144,10 @@ final class ObjectCatalogueService extends ObjectCatalogueGrpc.ObjectCatalogueIm
             List<Tag> tags = read(request.getTags().getTagsList(), AttributeProtoConverter::tags);
             changed = updates.putTags(bucket, key, version, content, tags);
         }
-        UnaryResponseSender.send(
-                observer,
-                UpdateObjectResponse.newBuilder().setVersionId(changed.value()).build());
+        return UpdateObjectResponse.newBuilder().setVersionId(changed.value()).build();
     }
 
-    @Override
-    public void describeParts(DescribePartsRequest request, StreamObserver<DescribePartsResponse> observer) {
+    DescribePartsResponse describeParts(DescribePartsRequest request) {
         PageLimit.require(request.getLimit());
         ObjectPartPage page = parts.list(
                 read(request.getBucketId(), IdBytesConverter::bucketToRead),
@@ -173,19 +155,14 @@ final class ObjectCatalogueService extends ObjectCatalogueGrpc.ObjectCatalogueIm
                 request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null,
                 request.getAfterPartNumber(),
                 request.getLimit());
-        UnaryResponseSender.send(observer, ObjectProtoConverter.message(page));
+        return ObjectProtoConverter.message(page);
     }
 
-    @Override
-    public void listObjects(ListObjectsRequest request, StreamObserver<ListObjectsResponse> observer) {
-        UnaryResponseSender.send(
-                observer, ListingProtoConverter.message(listings.objects(read(request, ListingProtoConverter::query))));
+    ListObjectsResponse listObjects(ListObjectsRequest request) {
+        return ListingProtoConverter.message(listings.objects(read(request, ListingProtoConverter::query)));
     }
 
-    @Override
-    public void listVersions(ListVersionsRequest request, StreamObserver<ListVersionsResponse> observer) {
-        UnaryResponseSender.send(
-                observer,
-                ListingProtoConverter.message(listings.versions(read(request, ListingProtoConverter::query))));
+    ListVersionsResponse listVersions(ListVersionsRequest request) {
+        return ListingProtoConverter.message(listings.versions(read(request, ListingProtoConverter::query)));
     }
 }

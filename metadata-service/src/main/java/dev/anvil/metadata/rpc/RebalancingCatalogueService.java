@@ -6,7 +6,7 @@ import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.blob.RebalancingPasses;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.v1.GetRebalancingRequest;
 import dev.anvil.metadata.v1.PauseRebalancingRequest;
 import dev.anvil.metadata.v1.RebalancingCatalogueGrpc;
@@ -17,19 +17,16 @@ import dev.anvil.metadata.v1.ReportRangeResponse;
 import dev.anvil.metadata.v1.StartRebalancingRequest;
 import dev.anvil.metadata.v1.StartRebalancingResponse;
 import dev.anvil.model.task.RebalanceRangeId;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.stereotype.Component;
 
 /** The gRPC service for the state of the rebalancing, used by workers and by the administration API. */
-@Component
-@ConditionalOnRegionalDatabase
-final class RebalancingCatalogueService extends RebalancingCatalogueGrpc.RebalancingCatalogueImplBase {
+@RegionalComponent
+final class RebalancingCatalogueService extends UnaryGrpcService {
     private static final Logger LOG = LoggerFactory.getLogger(RebalancingCatalogueService.class);
 
     private final RebalancingPasses passes;
@@ -37,26 +34,23 @@ final class RebalancingCatalogueService extends RebalancingCatalogueGrpc.Rebalan
 
     /** @param audit present if this process also serves the global database */
     RebalancingCatalogueService(RebalancingPasses passes, Optional<AuditLog> audit) {
+        super(RebalancingCatalogueGrpc.getServiceDescriptor());
         this.passes = passes;
         this.audit = audit;
     }
 
-    @Override
-    public void startRebalancing(StartRebalancingRequest request, StreamObserver<StartRebalancingResponse> observer) {
+    StartRebalancingResponse startRebalancing(StartRebalancingRequest request) {
         passes.startIfDue(
                 request.getDrivesHash(), Duration.ofMillis(request.getRepeatMillis()), request.getRangeBlobs());
         RebalancingPasses.Pass pass = passes.current();
-        UnaryResponseSender.send(
-                observer,
-                StartRebalancingResponse.newBuilder()
-                        .setPass(pass.number())
-                        .addAllOpenRanges(pass.openRanges())
-                        .setStatus(message(pass))
-                        .build());
+        return StartRebalancingResponse.newBuilder()
+                .setPass(pass.number())
+                .addAllOpenRanges(pass.openRanges())
+                .setStatus(message(pass))
+                .build();
     }
 
-    @Override
-    public void reportRange(ReportRangeRequest request, StreamObserver<ReportRangeResponse> observer) {
+    ReportRangeResponse reportRange(ReportRangeRequest request) {
         ReportRangeResponse.Builder response = ReportRangeResponse.newBuilder();
         passes.report(
                         read(request, r -> new RebalanceRangeId(r.getPass(), r.getRange())),
@@ -66,7 +60,7 @@ final class RebalancingCatalogueService extends RebalancingCatalogueGrpc.Rebalan
                         .setAfter(IdBytesConverter.of(range.after()))
                         .setLast(IdBytesConverter.of(range.last()))
                         .setRanges(range.ranges()));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
     private static RangeProgress progress(ReportRangeRequest request) {
@@ -79,19 +73,17 @@ final class RebalancingCatalogueService extends RebalancingCatalogueGrpc.Rebalan
                 request.getFinished());
     }
 
-    @Override
-    public void getRebalancing(GetRebalancingRequest request, StreamObserver<RebalancingStatus> observer) {
-        UnaryResponseSender.send(observer, message(passes.current()));
+    RebalancingStatus getRebalancing(GetRebalancingRequest request) {
+        return message(passes.current());
     }
 
-    @Override
-    public void pauseRebalancing(PauseRebalancingRequest request, StreamObserver<RebalancingStatus> observer) {
+    RebalancingStatus pauseRebalancing(PauseRebalancingRequest request) {
         // The audit log is in another database. An extra entry is better than a missing one.
         audit.ifPresent(
                 log -> log.addEntry(request.getPaused() ? "rebalance.pause" : "rebalance.resume", "catalogue", ""));
         passes.setPaused(request.getPaused());
         LOG.info("Rebalancing was changed by an administrator: {}", request.getPaused() ? "paused" : "resumed");
-        UnaryResponseSender.send(observer, message(passes.current()));
+        return message(passes.current());
     }
 
     private static RebalancingStatus message(RebalancingPasses.Pass pass) {

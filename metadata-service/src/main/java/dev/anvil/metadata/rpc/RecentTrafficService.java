@@ -9,6 +9,7 @@ import dev.anvil.api.v1.RecentRequest;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.usage.RecentRequestRows;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.usage.TrafficSamples;
 import dev.anvil.metadata.v1.FindRequestsRequest;
 import dev.anvil.metadata.v1.GetTrafficRequest;
@@ -16,6 +17,7 @@ import dev.anvil.metadata.v1.GetTrafficResponse;
 import dev.anvil.metadata.v1.RecentTrafficGrpc.RecentTrafficImplBase;
 import dev.anvil.metadata.v1.ReportRequestsRequest;
 import dev.anvil.metadata.v1.ReportRequestsResponse;
+import dev.anvil.metadata.v1.RecentTrafficGrpc;
 import dev.anvil.metadata.v1.ReportTrafficRequest;
 import dev.anvil.metadata.v1.ReportTrafficResponse;
 import dev.anvil.metadata.v1.ReportedRequest;
@@ -23,7 +25,6 @@ import dev.anvil.metadata.v1.TrafficSample;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.message.UuidBytes;
-import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -33,9 +34,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-@Component
-@ConditionalOnRegionalDatabase
-final class RecentTrafficService extends RecentTrafficImplBase {
+@RegionalComponent
+final class RecentTrafficService extends UnaryGrpcService {
     private static final int MAX_SAMPLES = 360;
     /** Several times the size of a sample with large numbers. */
     private static final int MAX_SAMPLE_BYTES = 1_000;
@@ -48,12 +48,12 @@ final class RecentTrafficService extends RecentTrafficImplBase {
     private final RecentRequestRows requests;
 
     RecentTrafficService(TrafficSamples samples, RecentRequestRows requests) {
+        super(RecentTrafficGrpc.getServiceDescriptor());
         this.requests = requests;
         this.samples = samples;
     }
 
-    @Override
-    public void reportTraffic(ReportTrafficRequest request, StreamObserver<ReportTrafficResponse> observer) {
+    ReportTrafficResponse reportTraffic(ReportTrafficRequest request) {
         if (request.getSamplesCount() > MAX_SAMPLES
                 || request.getSamplesList().stream()
                         .anyMatch(sample -> sample.getSerializedSize() > MAX_SAMPLE_BYTES)) {
@@ -64,29 +64,25 @@ final class RecentTrafficService extends RecentTrafficImplBase {
         request.getSamplesList()
                 .forEach(sample -> reported.put(Instant.ofEpochMilli(sample.getStartMillis()), sample.toByteArray()));
         samples.store(read(request.getGatewayId(), UuidBytes::toUuid), reported);
-        UnaryResponseSender.send(observer, ReportTrafficResponse.getDefaultInstance());
+        return ReportTrafficResponse.getDefaultInstance();
     }
 
-    @Override
-    public void getTraffic(GetTrafficRequest request, StreamObserver<GetTrafficResponse> observer) {
+    GetTrafficResponse getTraffic(GetTrafficRequest request) {
         Map<Long, TrafficSample> sums = new TreeMap<>();
         for (byte[] stored : samples.after(Instant.ofEpochMilli(request.getAfterMillis()))) {
             TrafficSample sample = parse(stored);
             sums.merge(sample.getStartMillis(), sample, RecentTrafficService::sum);
         }
-        UnaryResponseSender.send(
-                observer,
-                GetTrafficResponse.newBuilder().addAllSamples(sums.values()).build());
+        return GetTrafficResponse.newBuilder().addAllSamples(sums.values()).build();
     }
 
-    @Override
-    public void reportRequests(ReportRequestsRequest report, StreamObserver<ReportRequestsResponse> observer) {
+    ReportRequestsResponse reportRequests(ReportRequestsRequest report) {
         if (report.getRequestsCount() > MAX_REPORTED_REQUESTS) {
             throw ServiceFailure.invalid("a report has at most " + MAX_REPORTED_REQUESTS + " requests");
         }
         requests.store(
                 report.getRequestsList().stream().map(RecentTrafficService::row).toList());
-        UnaryResponseSender.send(observer, ReportRequestsResponse.getDefaultInstance());
+        return ReportRequestsResponse.getDefaultInstance();
     }
 
     private static RecentRequestRows.Row row(ReportedRequest reported) {
@@ -101,8 +97,7 @@ final class RecentTrafficService extends RecentTrafficImplBase {
                 request.toByteArray());
     }
 
-    @Override
-    public void findRequests(FindRequestsRequest request, StreamObserver<ListRequestsResponse> observer) {
+    ListRequestsResponse findRequests(FindRequestsRequest request) {
         ListRequestsRequest filter = request.getFilter();
         List<byte[]> found = requests.find(
                 new RecentRequestRows.Filter(
@@ -121,7 +116,7 @@ final class RecentTrafficService extends RecentTrafficImplBase {
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("the table recent_request contains an invalid request", e);
         }
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
     private static @Nullable UUID tenant(String id) {

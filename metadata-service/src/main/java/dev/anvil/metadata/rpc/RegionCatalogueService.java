@@ -4,7 +4,7 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.region.Region;
 import dev.anvil.metadata.region.Regions;
 import dev.anvil.metadata.v1.CreateRegionRequest;
@@ -16,62 +16,55 @@ import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.UpdateRegionRequest;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.ServiceFailure;
-import io.grpc.stub.StreamObserver;
-import org.springframework.stereotype.Component;
 
-@Component
-@ConditionalOnGlobalDatabase
-final class RegionCatalogueService extends RegionCatalogueGrpc.RegionCatalogueImplBase {
+@GlobalComponent
+final class RegionCatalogueService extends UnaryGrpcService {
     private final Regions regions;
     private final RegionName ownRegion;
     private final AuditLog audit;
 
     RegionCatalogueService(Regions regions, RegionName ownRegion, AuditLog audit) {
+        super(RegionCatalogueGrpc.getServiceDescriptor());
         this.ownRegion = ownRegion;
         this.audit = audit;
         this.regions = regions;
     }
 
-    @Override
-    public void createRegion(CreateRegionRequest request, StreamObserver<dev.anvil.metadata.v1.Region> observer) {
+    dev.anvil.metadata.v1.Region createRegion(CreateRegionRequest request) {
         String endpoint = PostgresTextValidator.of("the endpoint", request.getEndpoint());
         Region region = audit.change(
                 "region.create",
                 request.getName(),
                 "endpoint '" + endpoint + "'",
                 () -> regions.create(read(request.getName(), RegionName::new), endpoint));
-        UnaryResponseSender.send(observer, toProto(region));
+        return toProto(region);
     }
 
-    @Override
-    public void listRegions(ListRegionsRequest request, StreamObserver<ListRegionsResponse> observer) {
+    ListRegionsResponse listRegions(ListRegionsRequest request) {
         ListRegionsResponse.Builder response = ListRegionsResponse.newBuilder();
         regions.list().forEach(region -> response.addRegions(toProto(region)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void updateRegion(UpdateRegionRequest request, StreamObserver<dev.anvil.metadata.v1.Region> observer) {
+    dev.anvil.metadata.v1.Region updateRegion(UpdateRegionRequest request) {
         String endpoint = PostgresTextValidator.of("the endpoint", request.getEndpoint());
         Region region = audit.change(
                 "region.update",
                 request.getName(),
                 "endpoint '" + endpoint + "'",
                 () -> regions.update(read(request.getName(), RegionName::new), endpoint));
-        UnaryResponseSender.send(observer, toProto(region));
+        return toProto(region);
     }
 
-    @Override
-    public void deleteRegion(DeleteRegionRequest request, StreamObserver<DeleteRegionResponse> observer) {
+    DeleteRegionResponse deleteRegion(DeleteRegionRequest request) {
         RegionName name = read(request.getName(), RegionName::new);
         if (name.equals(ownRegion)) {
             throw ServiceFailure.invalid("region '" + name + "' is the region of this service, which cannot delete it");
         }
-        DeleteRegionResponse response = audit.change("region.delete", name.value(), "", () -> {
+        return audit.change("region.delete", name.value(), "", () -> {
             regions.delete(name);
             return DeleteRegionResponse.getDefaultInstance();
         });
-        UnaryResponseSender.send(observer, response);
     }
 
     private static dev.anvil.metadata.v1.Region toProto(Region region) {

@@ -9,7 +9,7 @@ import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.LongPoll;
 import dev.anvil.metadata.replication.Replication;
 import dev.anvil.metadata.replication.Replications;
@@ -31,15 +31,12 @@ import dev.anvil.metadata.v1.ReportReplicationResponse;
 import dev.anvil.model.BucketName;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Context;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.springframework.stereotype.Component;
 
-@Component
-@ConditionalOnGlobalDatabase
-final class ReplicationCatalogueService extends ReplicationCatalogueGrpc.ReplicationCatalogueImplBase {
+@GlobalComponent
+final class ReplicationCatalogueService extends UnaryGrpcService {
     private static final int MAX_PAGE = 1_000;
 
     private final Replications replications;
@@ -52,15 +49,14 @@ final class ReplicationCatalogueService extends ReplicationCatalogueGrpc.Replica
             Optional<UnreplicatedVersions> versions,
             ShutdownSignal shutdown,
             AuditLog audit) {
+        super(ReplicationCatalogueGrpc.getServiceDescriptor());
         this.replications = replications;
         this.versions = versions;
         this.shutdown = shutdown;
         this.audit = audit;
     }
 
-    @Override
-    public void putReplication(
-            PutReplicationRequest request, StreamObserver<dev.anvil.metadata.v1.Replication> observer) {
+    dev.anvil.metadata.v1.Replication putReplication(PutReplicationRequest request) {
         BucketName bucket = read(request.getBucket(), BucketName::new);
         ReplicationTarget target = read(request.getTarget(), ReplicationProtoConverter::target);
         Replication replication = audit.attempt(
@@ -68,64 +64,48 @@ final class ReplicationCatalogueService extends ReplicationCatalogueGrpc.Replica
                 bucket.value(),
                 "to " + target,
                 () -> replications.put(bucket, target, request.getRestoresDeletedVersions()));
-        UnaryResponseSender.send(observer, message(replication));
+        return message(replication);
     }
 
-    @Override
-    public void deleteReplication(
-            DeleteReplicationRequest request, StreamObserver<DeleteReplicationResponse> observer) {
+    DeleteReplicationResponse deleteReplication(DeleteReplicationRequest request) {
         BucketName bucket = read(request.getBucket(), BucketName::new);
-        DeleteReplicationResponse response = audit.attempt("replication.delete", bucket.value(), "deleted", () -> {
+        return audit.attempt("replication.delete", bucket.value(), "deleted", () -> {
             replications.delete(bucket);
             return DeleteReplicationResponse.getDefaultInstance();
         });
-        UnaryResponseSender.send(observer, response);
     }
 
-    @Override
-    public void listReplications(ListReplicationsRequest request, StreamObserver<ListReplicationsResponse> observer) {
+    ListReplicationsResponse listReplications(ListReplicationsRequest request) {
         Page<Replication> page = replications.list(
                 PostgresTextValidator.of("the marker", request.getAfter()),
                 ClampedPageSize.of(request.getLimit(), MAX_PAGE));
         ListReplicationsResponse.Builder response =
                 ListReplicationsResponse.newBuilder().setMore(page.more());
         page.items().forEach(replication -> response.addReplications(message(replication)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void getReplicationTarget(
-            GetReplicationTargetRequest request, StreamObserver<dev.anvil.metadata.v1.ReplicationTarget> observer) {
+    dev.anvil.metadata.v1.ReplicationTarget getReplicationTarget(GetReplicationTargetRequest request) {
         Replication replication = replications.getWithSecret(read(request.getBucketId(), IdBytesConverter::bucket));
-        UnaryResponseSender.send(
-                observer,
-                ReplicationProtoConverter.message(replication.target()).toBuilder()
-                        .setSourceBucket(replication.bucket().value())
-                        .build());
+        return ReplicationProtoConverter.message(replication.target()).toBuilder()
+                .setSourceBucket(replication.bucket().value())
+                .build();
     }
 
-    @Override
-    public void leaseVersions(LeaseVersionsRequest request, StreamObserver<LeaseVersionsResponse> observer) {
+    LeaseVersionsResponse leaseVersions(LeaseVersionsRequest request) throws InterruptedException {
         Context call = Context.current();
         Duration wait = RequestedDuration.ofMillis(request.getWaitMillis(), UnreplicatedVersions.MAX_WAIT);
-        try {
-            List<UnreplicatedVersion> leased = versions()
-                    .lease(
-                            ClampedPageSize.of(request.getLimit(), UnreplicatedVersions.MAX_LEASES),
-                            lease(request.getLeaseSeconds()),
-                            new LongPoll(wait, () -> !call.isCancelled() && !shutdown.isShuttingDown()));
-            LeaseVersionsResponse.Builder response = LeaseVersionsResponse.newBuilder();
-            leased.forEach(version -> response.addVersions(ReplicationProtoConverter.message(version)));
-            UnaryResponseSender.send(observer, response.build());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw ServiceFailure.unavailable("the service is stopping: use another replica", e);
-        }
+        List<UnreplicatedVersion> leased = versions()
+                .lease(
+                        ClampedPageSize.of(request.getLimit(), UnreplicatedVersions.MAX_LEASES),
+                        lease(request.getLeaseSeconds()),
+                        new LongPoll(wait, () -> !call.isCancelled() && !shutdown.isShuttingDown()));
+        LeaseVersionsResponse.Builder response = LeaseVersionsResponse.newBuilder();
+        leased.forEach(version -> response.addVersions(ReplicationProtoConverter.message(version)));
+        return response.build();
     }
 
-    @Override
-    public void extendVersionLeases(
-            ExtendVersionLeasesRequest request, StreamObserver<ExtendVersionLeasesResponse> observer) {
+    ExtendVersionLeasesResponse extendVersionLeases(ExtendVersionLeasesRequest request) {
         if (request.getVersionsCount() > UnreplicatedVersions.MAX_LEASES) {
             throw ServiceFailure.invalid(
                     "at most " + UnreplicatedVersions.MAX_LEASES + " versions are allowed per request");
@@ -136,12 +116,10 @@ final class ReplicationCatalogueService extends ReplicationCatalogueGrpc.Replica
                                 .map(version -> read(version, ReplicationProtoConverter::version))
                                 .toList(),
                         lease(request.getLeaseSeconds()));
-        UnaryResponseSender.send(observer, ExtendVersionLeasesResponse.getDefaultInstance());
+        return ExtendVersionLeasesResponse.getDefaultInstance();
     }
 
-    @Override
-    public void reportReplication(
-            ReportReplicationRequest request, StreamObserver<ReportReplicationResponse> observer) {
+    ReportReplicationResponse reportReplication(ReportReplicationRequest request) {
         UnreplicatedVersion version = read(request.getVersion(), ReplicationProtoConverter::version);
         ReportReplicationResponse.Builder response = ReportReplicationResponse.newBuilder();
         switch (request.getOutcome()) {
@@ -154,7 +132,7 @@ final class ReplicationCatalogueService extends ReplicationCatalogueGrpc.Replica
             case REPLICATION_OUTCOME_UNSPECIFIED, UNRECOGNIZED ->
                 throw ServiceFailure.invalid("a report needs an outcome");
         }
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
     private UnreplicatedVersions versions() {

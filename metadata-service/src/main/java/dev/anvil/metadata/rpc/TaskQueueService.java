@@ -6,7 +6,7 @@ import dev.anvil.catalogue.peer.TaskProtoConverter;
 import dev.anvil.catalogue.queue.Task;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.task.BatchPolicy;
 import dev.anvil.metadata.task.LeaseId;
 import dev.anvil.metadata.task.LeaseTerm;
@@ -37,78 +37,65 @@ import dev.anvil.model.task.RebalanceRangeId;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Context;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.springframework.stereotype.Component;
 
-@Component
-@ConditionalOnGlobalDatabase
-final class TaskQueueService extends TaskQueueGrpc.TaskQueueImplBase {
+@GlobalComponent
+final class TaskQueueService extends UnaryGrpcService {
     private final TaskQueue queue;
     private final RegionName ownRegion;
     private final ShutdownSignal shutdown;
     private final AuditLog audit;
 
     TaskQueueService(TaskQueue queue, RegionName ownRegion, ShutdownSignal shutdown, AuditLog audit) {
+        super(TaskQueueGrpc.getServiceDescriptor());
         this.audit = audit;
         this.queue = queue;
         this.ownRegion = ownRegion;
         this.shutdown = shutdown;
     }
 
-    @Override
-    public void leaseTasks(LeaseTasksRequest request, StreamObserver<LeaseTasksResponse> observer) {
+    LeaseTasksResponse leaseTasks(LeaseTasksRequest request) throws InterruptedException {
         Context call = Context.current();
-        try {
-            RegionName region = request.getRegion().isEmpty() ? ownRegion : read(request.getRegion(), RegionName::new);
-            WorkerId worker = read(request.getWorkerId(), WorkerId::new);
-            LeaseTerm term = term(request.getLeaseSeconds());
-            List<Task> tasks = queue.lease(
-                    region,
-                    worker,
-                    ClampedPageSize.of(request.getLimit(), TaskQueue.MAX_LEASES),
-                    term,
-                    waitTime(request.getWaitMillis()),
-                    () -> !call.isCancelled() && !shutdown.isShuttingDown());
-            LeaseTasksResponse.Builder response = LeaseTasksResponse.newBuilder();
-            tasks.forEach(task -> response.addTasks(TaskProtoConverter.message(task)));
-            queue.leaseForBatches(tasks, batchPolicy(request), region, worker, term)
-                    .forEach(task -> response.addTasks(TaskProtoConverter.message(task)));
-            UnaryResponseSender.send(observer, response.build());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw ServiceFailure.unavailable("the service is stopping: use another replica", e);
-        }
+        RegionName region = request.getRegion().isEmpty() ? ownRegion : read(request.getRegion(), RegionName::new);
+        WorkerId worker = read(request.getWorkerId(), WorkerId::new);
+        LeaseTerm term = term(request.getLeaseSeconds());
+        List<Task> tasks = queue.lease(
+                region,
+                worker,
+                ClampedPageSize.of(request.getLimit(), TaskQueue.MAX_LEASES),
+                term,
+                waitTime(request.getWaitMillis()),
+                () -> !call.isCancelled() && !shutdown.isShuttingDown());
+        LeaseTasksResponse.Builder response = LeaseTasksResponse.newBuilder();
+        tasks.forEach(task -> response.addTasks(TaskProtoConverter.message(task)));
+        queue.leaseForBatches(tasks, batchPolicy(request), region, worker, term)
+                .forEach(task -> response.addTasks(TaskProtoConverter.message(task)));
+        return response.build();
     }
 
-    @Override
-    public void extendLeases(ExtendLeasesRequest request, StreamObserver<HeldTasks> observer) {
-        send(observer, queue.extend(leases(request.getLeasesList()), term(request.getLeaseSeconds())));
+    HeldTasks extendLeases(ExtendLeasesRequest request) {
+        return held(queue.extend(leases(request.getLeasesList()), term(request.getLeaseSeconds())));
     }
 
-    @Override
-    public void completeTasks(CompleteTasksRequest request, StreamObserver<HeldTasks> observer) {
-        send(observer, queue.complete(leases(request.getLeasesList())));
+    HeldTasks completeTasks(CompleteTasksRequest request) {
+        return held(queue.complete(leases(request.getLeasesList())));
     }
 
-    @Override
-    public void failTask(FailTaskRequest request, StreamObserver<LeaseAnswer> observer) {
+    LeaseAnswer failTask(FailTaskRequest request) {
         LeaseId lease = lease(request.getLease());
         Optional<Duration> delay = request.getRetryInMillis() > 0
                 ? Optional.of(Duration.ofMillis(request.getRetryInMillis()))
                 : Optional.empty();
-        send(
-                observer,
-                request.getPostponed()
-                        ? queue.postpone(lease, request.getError(), delay)
-                        : queue.fail(lease, request.getError(), delay));
+        boolean held = request.getPostponed()
+                ? queue.postpone(lease, request.getError(), delay)
+                : queue.fail(lease, request.getError(), delay);
+        return LeaseAnswer.newBuilder().setHeld(held).build();
     }
 
-    @Override
-    public void listTasks(ListTasksRequest request, StreamObserver<ListTasksResponse> observer) {
+    ListTasksResponse listTasks(ListTasksRequest request) {
         Page<Task> page = queue.list(
                 request.hasState() ? TaskProtoConverter.state(request.getState()) : null,
                 request.hasType() ? TaskProtoConverter.type(request.getType()) : null,
@@ -116,38 +103,30 @@ final class TaskQueueService extends TaskQueueGrpc.TaskQueueImplBase {
                 ClampedPageSize.of(request.getLimit(), TaskQueue.MAX_PAGE));
         ListTasksResponse.Builder response = ListTasksResponse.newBuilder().setMore(page.more());
         page.items().forEach(task -> response.addTasks(TaskProtoConverter.message(task)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void retryTask(RetryTaskRequest request, StreamObserver<dev.anvil.metadata.v1.Task> observer) {
-        UnaryResponseSender.send(
-                observer,
-                TaskProtoConverter.message(audit.change(
-                        "task.retry",
-                        String.valueOf(request.getTaskId()),
-                        TaskQueueService::detail,
-                        () -> queue.retry(request.getTaskId()))));
+    dev.anvil.metadata.v1.Task retryTask(RetryTaskRequest request) {
+        return TaskProtoConverter.message(audit.change(
+                "task.retry",
+                String.valueOf(request.getTaskId()),
+                TaskQueueService::detail,
+                () -> queue.retry(request.getTaskId())));
     }
 
-    @Override
-    public void getTask(GetTaskRequest request, StreamObserver<dev.anvil.metadata.v1.Task> observer) {
-        UnaryResponseSender.send(observer, TaskProtoConverter.message(queue.get(request.getTaskId())));
+    dev.anvil.metadata.v1.Task getTask(GetTaskRequest request) {
+        return TaskProtoConverter.message(queue.get(request.getTaskId()));
     }
 
-    @Override
-    public void cancelTask(CancelTaskRequest request, StreamObserver<dev.anvil.metadata.v1.Task> observer) {
-        UnaryResponseSender.send(
-                observer,
-                TaskProtoConverter.message(audit.change(
-                        "task.cancel",
-                        String.valueOf(request.getTaskId()),
-                        TaskQueueService::detail,
-                        () -> queue.cancel(request.getTaskId()))));
+    dev.anvil.metadata.v1.Task cancelTask(CancelTaskRequest request) {
+        return TaskProtoConverter.message(audit.change(
+                "task.cancel",
+                String.valueOf(request.getTaskId()),
+                TaskQueueService::detail,
+                () -> queue.cancel(request.getTaskId())));
     }
 
-    @Override
-    public void requestTask(RequestTaskRequest request, StreamObserver<RequestTaskResponse> observer) {
+    RequestTaskResponse requestTask(RequestTaskRequest request) {
         TaskType type = TaskProtoConverter.type(request.getType());
         String subject = switch (type) {
             case DRAIN, SWEEP_DRIVE ->
@@ -160,15 +139,13 @@ final class TaskQueueService extends TaskQueueGrpc.TaskQueueImplBase {
         };
         boolean added = queue.request(
                 request.getRegion().isEmpty() ? ownRegion : read(request.getRegion(), RegionName::new), type, subject);
-        UnaryResponseSender.send(
-                observer, RequestTaskResponse.newBuilder().setAdded(added).build());
+        return RequestTaskResponse.newBuilder().setAdded(added).build();
     }
 
-    @Override
-    public void countTasks(CountTasksRequest request, StreamObserver<CountTasksResponse> observer) {
+    CountTasksResponse countTasks(CountTasksRequest request) {
         CountTasksResponse.Builder response = CountTasksResponse.newBuilder().setOutbox(queue.countOutbox());
         queue.count().forEach(count -> response.addCounts(message(count)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
     private static BatchPolicy batchPolicy(LeaseTasksRequest request) {
@@ -192,14 +169,8 @@ final class TaskQueueService extends TaskQueueGrpc.TaskQueueImplBase {
         return task.type() + " of region " + task.region() + ", subject " + task.subject();
     }
 
-    private static void send(StreamObserver<LeaseAnswer> observer, boolean held) {
-        UnaryResponseSender.send(
-                observer, LeaseAnswer.newBuilder().setHeld(held).build());
-    }
-
-    private static void send(StreamObserver<HeldTasks> observer, List<Long> held) {
-        UnaryResponseSender.send(
-                observer, HeldTasks.newBuilder().addAllTaskIds(held).build());
+    private static HeldTasks held(List<Long> tasks) {
+        return HeldTasks.newBuilder().addAllTaskIds(tasks).build();
     }
 
     private static List<LeaseId> leases(List<LeaseRef> leases) {

@@ -6,7 +6,7 @@ import dev.anvil.catalogue.peer.BucketProtoConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.tenant.AccountId;
 import dev.anvil.metadata.tenant.TenantChange;
 import dev.anvil.metadata.tenant.TenantDetails;
@@ -22,23 +22,20 @@ import dev.anvil.metadata.v1.ListTenantsResponse;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.UpdateTenantRequest;
 import dev.anvil.runtime.failure.ServiceFailure;
-import io.grpc.stub.StreamObserver;
 import java.util.List;
-import org.springframework.stereotype.Component;
 
-@Component
-@ConditionalOnGlobalDatabase
-final class TenantCatalogueService extends TenantCatalogueGrpc.TenantCatalogueImplBase {
+@GlobalComponent
+final class TenantCatalogueService extends UnaryGrpcService {
     private final Tenants tenants;
     private final AuditLog audit;
 
     TenantCatalogueService(Tenants tenants, AuditLog audit) {
+        super(TenantCatalogueGrpc.getServiceDescriptor());
         this.audit = audit;
         this.tenants = tenants;
     }
 
-    @Override
-    public void createTenant(CreateTenantRequest request, StreamObserver<dev.anvil.metadata.v1.Tenant> observer) {
+    dev.anvil.metadata.v1.Tenant createTenant(CreateTenantRequest request) {
         TenantDetails tenant = audit.change(
                 "tenant.create",
                 request.getName(),
@@ -53,35 +50,30 @@ final class TenantCatalogueService extends TenantCatalogueGrpc.TenantCatalogueIm
                                 read(request.getName(), TenantName::new),
                                 request.getDisplayName(),
                                 request.getEmail()));
-        UnaryResponseSender.send(observer, toProto(tenant));
+        return toProto(tenant);
     }
 
-    @Override
-    public void listTenants(ListTenantsRequest request, StreamObserver<ListTenantsResponse> observer) {
+    ListTenantsResponse listTenants(ListTenantsRequest request) {
         Page<TenantDetails> page = tenants.list(
                 PostgresTextValidator.of("the marker", request.getAfter()),
                 ClampedPageSize.of(request.getLimit(), Tenants.MAX_PAGE));
         ListTenantsResponse.Builder response = ListTenantsResponse.newBuilder().setMore(page.more());
         page.items().forEach(tenant -> response.addTenants(toProto(tenant)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
-    @Override
-    public void deleteTenant(DeleteTenantRequest request, StreamObserver<DeleteTenantResponse> observer) {
-        DeleteTenantResponse response = audit.change("tenant.delete", request.getName(), "", () -> {
+    DeleteTenantResponse deleteTenant(DeleteTenantRequest request) {
+        return audit.change("tenant.delete", request.getName(), "", () -> {
             tenants.delete(read(request.getName(), TenantName::new));
             return DeleteTenantResponse.getDefaultInstance();
         });
-        UnaryResponseSender.send(observer, response);
     }
 
-    @Override
-    public void getTenant(GetTenantRequest request, StreamObserver<dev.anvil.metadata.v1.Tenant> observer) {
-        UnaryResponseSender.send(observer, toProto(tenants.get(read(request.getName(), TenantName::new))));
+    dev.anvil.metadata.v1.Tenant getTenant(GetTenantRequest request) {
+        return toProto(tenants.get(read(request.getName(), TenantName::new)));
     }
 
-    @Override
-    public void updateTenant(UpdateTenantRequest request, StreamObserver<dev.anvil.metadata.v1.Tenant> observer) {
+    dev.anvil.metadata.v1.Tenant updateTenant(UpdateTenantRequest request) {
         TenantChange change = new TenantChange(
                 request.hasDisplayName() ? request.getDisplayName() : null,
                 request.hasEmail() ? request.getEmail() : null,
@@ -92,11 +84,10 @@ final class TenantCatalogueService extends TenantCatalogueGrpc.TenantCatalogueIm
                 changed -> "display name '" + changed.displayName() + "', email '" + changed.email() + "', quota: "
                         + changed.quota(),
                 () -> tenants.update(read(request.getName(), TenantName::new), change));
-        UnaryResponseSender.send(observer, toProto(tenant));
+        return toProto(tenant);
     }
 
-    @Override
-    public void findTenants(FindTenantsRequest request, StreamObserver<ListTenantsResponse> observer) {
+    ListTenantsResponse findTenants(FindTenantsRequest request) {
         List<TenantDetails> found = switch (request.getByCase()) {
             case CANONICAL_ID ->
                 tenants
@@ -109,7 +100,7 @@ final class TenantCatalogueService extends TenantCatalogueGrpc.TenantCatalogueIm
         };
         ListTenantsResponse.Builder response = ListTenantsResponse.newBuilder();
         found.forEach(tenant -> response.addTenants(toProto(tenant)));
-        UnaryResponseSender.send(observer, response.build());
+        return response.build();
     }
 
     static dev.anvil.metadata.v1.Tenant toProto(TenantDetails tenant) {

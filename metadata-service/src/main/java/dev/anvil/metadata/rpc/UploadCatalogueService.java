@@ -6,8 +6,8 @@ import com.google.protobuf.ByteString;
 import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.catalogue.peer.ObjectProtoConverter;
 import dev.anvil.catalogue.peer.UploadProtoConverter;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.multipart.UploadCompletions;
 import dev.anvil.metadata.multipart.Uploads;
 import dev.anvil.metadata.v1.AbortUploadRequest;
@@ -23,72 +23,56 @@ import dev.anvil.metadata.v1.ListUploadsRequest;
 import dev.anvil.metadata.v1.ListUploadsResponse;
 import dev.anvil.metadata.v1.LookUpUploadRequest;
 import dev.anvil.metadata.v1.UploadCatalogueGrpc;
-import io.grpc.stub.StreamObserver;
-import org.springframework.stereotype.Component;
 
 /** The gRPC service for multipart uploads. */
-@Component
-@ConditionalOnRegionalDatabase
-final class UploadCatalogueService extends UploadCatalogueGrpc.UploadCatalogueImplBase {
+@RegionalComponent
+final class UploadCatalogueService extends UnaryGrpcService {
     private final Uploads uploads;
     private final UploadCompletions completions;
     private final DatabaseSpace space;
 
     UploadCatalogueService(Uploads uploads, UploadCompletions completions, DatabaseSpace space) {
+        super(UploadCatalogueGrpc.getServiceDescriptor());
         this.space = space;
         this.uploads = uploads;
         this.completions = completions;
     }
 
-    @Override
-    public void createUpload(CreateUploadRequest request, StreamObserver<dev.anvil.metadata.v1.Upload> observer) {
+    dev.anvil.metadata.v1.Upload createUpload(CreateUploadRequest request) {
         space.requireForAddition();
-        UnaryResponseSender.send(
-                observer, UploadProtoConverter.message(uploads.create(read(request, UploadProtoConverter::newUpload))));
+        return UploadProtoConverter.message(uploads.create(read(request, UploadProtoConverter::newUpload)));
     }
 
-    @Override
-    public void lookUpUpload(LookUpUploadRequest request, StreamObserver<dev.anvil.metadata.v1.Upload> observer) {
+    dev.anvil.metadata.v1.Upload lookUpUpload(LookUpUploadRequest request) {
         UploadRef upload = reference(request.getBucketId(), request.getKey(), request.getUploadId());
-        UnaryResponseSender.send(observer, UploadProtoConverter.message(uploads.lookUp(upload)));
+        return UploadProtoConverter.message(uploads.lookUp(upload));
     }
 
-    @Override
-    public void commitPart(CommitPartRequest request, StreamObserver<CommitPartResponse> observer) {
+    CommitPartResponse commitPart(CommitPartRequest request) {
         space.requireForAddition();
-        UnaryResponseSender.send(
-                observer,
-                CommitPartResponse.newBuilder()
-                        .setModifiedMillis(uploads.commitPart(read(request, UploadProtoConverter::partCommit))
-                                .toEpochMilli())
-                        .build());
+        return CommitPartResponse.newBuilder()
+                .setModifiedMillis(uploads.commitPart(read(request, UploadProtoConverter::partCommit))
+                        .toEpochMilli())
+                .build();
     }
 
-    @Override
-    public void listParts(ListPartsRequest request, StreamObserver<ListPartsResponse> observer) {
+    ListPartsResponse listParts(ListPartsRequest request) {
         UploadRef upload = reference(request.getBucketId(), request.getKey(), request.getUploadId());
-        UnaryResponseSender.send(
-                observer, UploadProtoConverter.message(uploads.parts(upload, request.getAfter(), request.getLimit())));
+        return UploadProtoConverter.message(uploads.parts(upload, request.getAfter(), request.getLimit()));
     }
 
-    @Override
-    public void listUploads(ListUploadsRequest request, StreamObserver<ListUploadsResponse> observer) {
-        UnaryResponseSender.send(
-                observer, UploadProtoConverter.message(uploads.list(read(request, UploadProtoConverter::query))));
+    ListUploadsResponse listUploads(ListUploadsRequest request) {
+        return UploadProtoConverter.message(uploads.list(read(request, UploadProtoConverter::query)));
     }
 
-    @Override
-    public void completeUpload(CompleteUploadRequest request, StreamObserver<CommitObjectResponse> observer) {
+    CommitObjectResponse completeUpload(CompleteUploadRequest request) {
         space.requireForAddition();
-        UnaryResponseSender.send(
-                observer,
-                ObjectProtoConverter.message(completions.complete(read(request, UploadProtoConverter::completion))));
+        return ObjectProtoConverter.message(completions.complete(read(request, UploadProtoConverter::completion)));
     }
 
-    @Override
-    public void abortUpload(AbortUploadRequest request, StreamObserver<AbortUploadResponse> observer) {
+    AbortUploadResponse abortUpload(AbortUploadRequest request) {
         uploads.abort(reference(request.getBucketId(), request.getKey(), request.getUploadId()));
-        UnaryResponseSender.send(observer, AbortUploadResponse.getDefaultInstance());
+        return AbortUploadResponse.getDefaultInstance();
     }
 
     private static UploadRef reference(ByteString bucket, String key, String upload) {

@@ -2,7 +2,7 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.metadata.tenant.Tenants;
 import dev.anvil.metadata.usage.BucketUsage;
@@ -13,31 +13,27 @@ import dev.anvil.metadata.v1.Usage;
 import dev.anvil.metadata.v1.UsageCatalogueGrpc;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
-import io.grpc.stub.StreamObserver;
-import org.springframework.stereotype.Component;
 
-@Component
-@ConditionalOnGlobalDatabase
-final class UsageCatalogueService extends UsageCatalogueGrpc.UsageCatalogueImplBase {
+@GlobalComponent
+final class UsageCatalogueService extends UnaryGrpcService {
     private final GlobalUsageReader usage;
     private final Tenants tenants;
 
     UsageCatalogueService(GlobalUsageReader usage, Tenants tenants) {
+        super(UsageCatalogueGrpc.getServiceDescriptor());
         this.usage = usage;
         this.tenants = tenants;
     }
 
-    @Override
-    public void getBucketUsage(GetBucketUsageRequest request, StreamObserver<Usage> observer) {
-        UnaryResponseSender.send(observer, toProto(usage.of(read(request.getBucket(), BucketName::new))));
+    Usage getBucketUsage(GetBucketUsageRequest request) {
+        return toProto(usage.of(read(request.getBucket(), BucketName::new)));
     }
 
-    @Override
-    public void getTenantUsage(GetTenantUsageRequest request, StreamObserver<Usage> observer) {
+    Usage getTenantUsage(GetTenantUsageRequest request) {
         TenantId tenant = request.hasTenantId()
                 ? read(request.getTenantId(), TenantId::parse)
                 : tenants.get(read(request.getName(), TenantName::new)).id();
-        UnaryResponseSender.send(observer, toProto(usage.of(tenant)));
+        return toProto(usage.of(tenant));
     }
 
     private static Usage toProto(BucketUsage usage) {

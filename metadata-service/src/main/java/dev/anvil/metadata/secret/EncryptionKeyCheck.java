@@ -1,18 +1,16 @@
 package dev.anvil.metadata.secret;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /**
  * Verifies the encryption key. One row of the database contains a known value, encrypted by the first process. All
  * later processes must be able to decrypt it.
  */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class EncryptionKeyCheck {
     private static final String OWNER = "key_check";
     private static final String KNOWN_VALUE = "Anvil's secrets are sealed with this key";

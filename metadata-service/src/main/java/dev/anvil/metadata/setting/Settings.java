@@ -1,7 +1,7 @@
 package dev.anvil.metadata.setting;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.secret.EncryptedSecret;
 import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -14,14 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The settings of all gateways, each a map of fields. Their number and size are limited, because gateways read all. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class Settings {
     static final int MAX_SETTINGS = 100;
     static final int MAX_BYTES = 16 << 10;

@@ -1,19 +1,17 @@
 package dev.anvil.metadata.task;
 
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.Regional;
+import dev.anvil.metadata.database.RegionalComponent;
 import java.util.List;
 import java.util.function.Consumer;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * The outbox table of the region, which the relay reads (<a
  * href="https://microservices.io/patterns/data/transactional-outbox.html">transactional outbox</a>).
  */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 final class OutboxReader {
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;

@@ -1,9 +1,10 @@
 package dev.anvil.metadata.task;
 
 import dev.anvil.catalogue.queue.ObjectEvent;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.LongPoll;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.AppId;
 import dev.anvil.model.ObjectKey;
@@ -14,11 +15,9 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.springframework.stereotype.Component;
 
 /** The events of the region that are still to be sent. */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class UnsentEvents {
     public static final int MAX_LEASES = 100;
     public static final Duration MAX_WAIT = Duration.ofSeconds(20);
@@ -36,22 +35,20 @@ public final class UnsentEvents {
     }
 
     private List<ObjectEvent> lease(int limit, Duration lease) {
-        return database.statement(jdbc -> jdbc.sql("select * from lease_events(?, ?::interval)")
-                .params(limit, lease.toMillis() + " milliseconds")
-                .query((row, _) -> event(row))
-                .list());
+        return database.list(
+                (row, _) -> event(row), "select * from lease_events(?, ?::interval)", limit, SqlValues.interval(lease));
     }
 
     /** The event was sent, or no webhook needs it. */
     public void complete(long event) {
-        int _ = database.statement(jdbc ->
-                jdbc.sql("delete from event where event_id = ?").param(event).update());
+
+        database.update("delete from event where event_id = ?", event);
     }
 
     public void retry(long event, Duration pause) {
-        int _ = database.statement(jdbc -> jdbc.sql("update event set due = now() + ?::interval where event_id = ?")
-                .params(pause.toMillis() + " milliseconds", event)
-                .update());
+
+        database.update(
+                "update event set due = now() + ?::interval where event_id = ?", SqlValues.interval(pause), event);
     }
 
     private static ObjectEvent event(ResultSet row) throws SQLException {

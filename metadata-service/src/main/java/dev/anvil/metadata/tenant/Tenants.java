@@ -4,8 +4,8 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.change.ChangeNotifier;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.model.Quota;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -19,11 +19,9 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.jdbc.core.JdbcAggregateOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class Tenants {
     public static final int MAX_PAGE = 1_000;
 

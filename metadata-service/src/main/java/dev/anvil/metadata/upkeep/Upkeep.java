@@ -1,6 +1,7 @@
 package dev.anvil.metadata.upkeep;
 
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.metadata.usage.ReportedUsageRows;
 import java.time.Duration;
@@ -64,18 +65,17 @@ public final class Upkeep {
     }
 
     private void advanceEpoch() {
-        long _ = database.statement(
-                jdbc -> jdbc.sql("select advance_epoch()").query(Long.class).single());
+        long _ = database.value(Long.class, "select advance_epoch()");
     }
 
     /** Calls a function that deletes old rows in batches and returns their number. */
     private void repeat(String function, Duration retention) {
         for (int batch = 0; batch < MAX_BATCHES; batch++) {
-            int deleted = database.statement(jdbc -> jdbc.sql("select " + function + "(?::interval, ?)")
-                    .param(retention.toMillis() + " milliseconds")
-                    .param(ROWS_PER_BATCH)
-                    .query(Integer.class)
-                    .single());
+            int deleted = database.value(
+                    Integer.class,
+                    "select " + function + "(?::interval, ?)",
+                    SqlValues.interval(retention),
+                    ROWS_PER_BATCH);
             if (deleted < ROWS_PER_BATCH) {
                 return;
             }

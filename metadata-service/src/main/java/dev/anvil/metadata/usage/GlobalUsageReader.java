@@ -2,7 +2,7 @@ package dev.anvil.metadata.usage;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.metadata.bucket.Buckets;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
@@ -11,11 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.springframework.stereotype.Component;
 
 /** The usage of buckets and tenants over all regions: exact for this region, as last reported for others. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class GlobalUsageReader {
     private final Buckets buckets;
     private final RegionName ownRegion;

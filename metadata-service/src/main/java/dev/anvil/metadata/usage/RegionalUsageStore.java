@@ -1,17 +1,15 @@
 package dev.anvil.metadata.usage;
 
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.model.BucketId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.UUID;
-import org.springframework.stereotype.Component;
 
 /** Reads and aggregates usage. */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class RegionalUsageStore {
     private static final int ROWS_PER_BATCH = 10_000;
     private static final int MAX_BATCHES = 100;
@@ -49,10 +47,7 @@ public final class RegionalUsageStore {
     /** Aggregates appended changes up to a limit. The rest remains for the next call. */
     public void aggregate() {
         for (int batch = 0; batch < MAX_BATCHES; batch++) {
-            int aggregated = database.statement(jdbc -> jdbc.sql("select fold_usage(?)")
-                    .param(ROWS_PER_BATCH)
-                    .query(Integer.class)
-                    .single());
+            int aggregated = database.value(Integer.class, "select fold_usage(?)", ROWS_PER_BATCH);
             if (aggregated < ROWS_PER_BATCH) {
                 return;
             }

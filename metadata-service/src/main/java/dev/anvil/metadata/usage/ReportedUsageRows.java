@@ -1,7 +1,7 @@
 package dev.anvil.metadata.usage;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.SequentialScanExecutor;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.RegionName;
@@ -10,11 +10,9 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Component;
 
 /** The usage of buckets that regions report to the global catalogue, a few seconds old. */
-@Component
-@ConditionalOnGlobalDatabase
+@GlobalComponent
 public final class ReportedUsageRows {
     private static final int PAGE_SIZE = 1_000;
 

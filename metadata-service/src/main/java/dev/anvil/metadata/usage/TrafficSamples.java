@@ -1,6 +1,6 @@
 package dev.anvil.metadata.usage;
 
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,11 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.springframework.stereotype.Component;
 
 /** Stores the samples of the last hour, at most one row per gateway and ten seconds. */
-@Component
-@ConditionalOnRegionalDatabase
+@RegionalComponent
 public final class TrafficSamples {
     private static final Duration RETENTION = Duration.ofHours(1);
 
@@ -34,17 +32,17 @@ public final class TrafficSamples {
                 .filter(sample ->
                         sample.getKey().isAfter(oldest) && sample.getKey().isBefore(latest))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        int _ = database.statement(jdbc -> jdbc.sql("""
+
+        database.update(
+                """
                         with outdated as (delete from gateway_traffic where started < ?)
                         insert into gateway_traffic (started, gateway_id, sample)
                         select started, ?, sample from unnest(?::timestamptz[], ?::bytea[]) as s (started, sample)
-                        on conflict (started, gateway_id) do update set sample = excluded.sample""")
-                .params(
-                        oldest.atOffset(ZoneOffset.UTC),
-                        gateway,
-                        kept.keySet().stream().map(Instant::toString).toArray(String[]::new),
-                        kept.values().toArray(byte[][]::new))
-                .update());
+                        on conflict (started, gateway_id) do update set sample = excluded.sample""",
+                oldest.atOffset(ZoneOffset.UTC),
+                gateway,
+                kept.keySet().stream().map(Instant::toString).toArray(String[]::new),
+                kept.values().toArray(byte[][]::new));
     }
 
     /** Returns the samples of all gateways that start after this time, ordered by their start. */
@@ -53,10 +51,9 @@ public final class TrafficSamples {
             return List.of();
         }
         Instant oldest = clock.instant().minus(RETENTION);
-        return database.statement(
-                jdbc -> jdbc.sql("select sample from gateway_traffic where started > ? order by started")
-                        .param((start.isAfter(oldest) ? start : oldest).atOffset(ZoneOffset.UTC))
-                        .query((row, _) -> row.getBytes(1))
-                        .list());
+        return database.list(
+                (row, _) -> row.getBytes(1),
+                "select sample from gateway_traffic where started > ? order by started",
+                (start.isAfter(oldest) ? start : oldest).atOffset(ZoneOffset.UTC));
     }
 }

@@ -2,10 +2,7 @@ package dev.anvil.metadata.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.metadata.change.CacheInvalidation.BucketChanged;
-import dev.anvil.metadata.change.CacheInvalidation.CredentialChanged;
-import dev.anvil.metadata.change.CacheInvalidation.EverythingChanged;
-import dev.anvil.metadata.change.CacheInvalidation.IdentitiesChanged;
+import dev.anvil.metadata.change.CacheInvalidation.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +15,13 @@ class WatcherChangeQueueTest {
 
     @Test
     void startsWithAChangeOfEverythingAndContinuesInOrder() {
-        watch.add(new BucketChanged("a"));
-        watch.add(new CredentialChanged("B"));
+        watch.add(new CacheInvalidation(Kind.BUCKET, "a"));
+        watch.add(new CacheInvalidation(Kind.CREDENTIAL, "B"));
         assertThat(taken())
-                .containsExactly(new EverythingChanged(), new BucketChanged("a"), new CredentialChanged("B"));
+                .containsExactly(
+                        CacheInvalidation.EVERYTHING,
+                        new CacheInvalidation(Kind.BUCKET, "a"),
+                        new CacheInvalidation(Kind.CREDENTIAL, "B"));
         assertThat(signals).hasValue(2);
     }
 
@@ -29,31 +29,31 @@ class WatcherChangeQueueTest {
     void slowWatcherIsToldThatEverythingChanged() {
         taken();
         for (int i = 0; i <= WatcherChangeQueue.MAX_PENDING; i++) {
-            watch.add(new BucketChanged("bucket-" + i));
+            watch.add(new CacheInvalidation(Kind.BUCKET, "bucket-" + i));
         }
-        assertThat(taken()).containsExactly(new EverythingChanged());
-        watch.add(new BucketChanged("after"));
-        assertThat(taken()).containsExactly(new BucketChanged("after"));
+        assertThat(taken()).containsExactly(CacheInvalidation.EVERYTHING);
+        watch.add(new CacheInvalidation(Kind.BUCKET, "after"));
+        assertThat(taken()).containsExactly(new CacheInvalidation(Kind.BUCKET, "after"));
     }
 
     @Test
     void omitsConsecutiveDuplicates() {
         taken();
-        watch.add(new BucketChanged("a"));
-        watch.add(new BucketChanged("a"));
-        assertThat(taken()).containsExactly(new BucketChanged("a"));
+        watch.add(new CacheInvalidation(Kind.BUCKET, "a"));
+        watch.add(new CacheInvalidation(Kind.BUCKET, "a"));
+        assertThat(taken()).containsExactly(new CacheInvalidation(Kind.BUCKET, "a"));
     }
 
     @Test
     void changesAreReadBackFromTheirText() {
         for (CacheInvalidation change : List.of(
-                new BucketChanged("a.b-c"),
-                new CredentialChanged("AK ID"),
-                new IdentitiesChanged("an id"),
-                new EverythingChanged())) {
-            assertThat(ChangeCodec.decode(ChangeCodec.encode(change))).isEqualTo(change);
+                new CacheInvalidation(Kind.BUCKET, "a.b-c"),
+                new CacheInvalidation(Kind.CREDENTIAL, "AK ID"),
+                new CacheInvalidation(Kind.IDENTITIES, "an id"),
+                CacheInvalidation.EVERYTHING)) {
+            assertThat(CacheInvalidation.decode(change.encode())).isEqualTo(change);
         }
-        assertThat(ChangeCodec.decode("something newer")).isEqualTo(new EverythingChanged());
+        assertThat(CacheInvalidation.decode("something newer")).isEqualTo(CacheInvalidation.EVERYTHING);
     }
 
     private List<CacheInvalidation> taken() {

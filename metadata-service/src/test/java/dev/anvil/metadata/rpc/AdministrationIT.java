@@ -22,7 +22,6 @@ import dev.anvil.metadata.v1.Credential;
 import dev.anvil.metadata.v1.DeleteAppRequest;
 import dev.anvil.metadata.v1.DeleteRegionRequest;
 import dev.anvil.metadata.v1.DeleteSettingRequest;
-import dev.anvil.metadata.v1.ErrorReason;
 import dev.anvil.metadata.v1.GetBucketUsageRequest;
 import dev.anvil.metadata.v1.GetTaskRequest;
 import dev.anvil.metadata.v1.GetTenantUsageRequest;
@@ -52,6 +51,7 @@ import dev.anvil.metadata.v1.UpdateRegionRequest;
 import dev.anvil.metadata.v1.UpdateTenantRequest;
 import dev.anvil.metadata.v1.UsageCatalogueGrpc;
 import dev.anvil.runtime.credential.AuditActorContext;
+import dev.anvil.runtime.failure.RefusalReason;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -132,7 +132,7 @@ class AdministrationIT {
     @Test
     void auditLogOmitsRefusedChanges() {
         createTenant();
-        assertRefused(ErrorReason.ERROR_REASON_ALREADY_EXISTS, this::createTenant);
+        assertRefused(RefusalReason.ALREADY_EXISTS, this::createTenant);
         assertThat(log(tenant)).hasSize(1);
     }
 
@@ -152,7 +152,7 @@ class AdministrationIT {
                 .build();
         Bucket made = asAdmin.createBucket(create);
         assertThat(made.getName()).isEqualTo(name);
-        assertRefused(ErrorReason.ERROR_REASON_BUCKET_ALREADY_OWNED, () -> asAdmin.createBucket(create));
+        assertRefused(RefusalReason.BUCKET_ALREADY_OWNED, () -> asAdmin.createBucket(create));
         assertThat(log(name)).extracting(AuditEntry::getDetail).containsExactly("created");
     }
 
@@ -188,7 +188,7 @@ class AdministrationIT {
                 .containsExactly(second.getClientSecret(), made.getClientSecret());
         apps.rotateSecret(rotate);
         apps.rotateSecret(rotate);
-        assertRefused(ErrorReason.ERROR_REASON_LIMIT_EXCEEDED, () -> apps.rotateSecret(rotate));
+        assertRefused(RefusalReason.LIMIT_EXCEEDED, () -> apps.rotateSecret(rotate));
 
         AppWithSecret reset = apps.resetSecret(ResetSecretRequest.newBuilder()
                 .setTenant(tenant)
@@ -233,10 +233,10 @@ class AdministrationIT {
             UpdateAppRequest.Builder root =
                     UpdateAppRequest.newBuilder().setTenant(tenant).setName("root");
             assertRefused(
-                    ErrorReason.ERROR_REASON_LAST_ADMIN,
+                    RefusalReason.LAST_ADMIN,
                     () -> freshApps.updateApp(root.setEnabled(false).build()));
             assertRefused(
-                    ErrorReason.ERROR_REASON_LAST_ADMIN,
+                    RefusalReason.LAST_ADMIN,
                     () -> freshApps.deleteApp(DeleteAppRequest.newBuilder()
                             .setTenant(tenant)
                             .setName("root")
@@ -309,7 +309,7 @@ class AdministrationIT {
         for (int number = 0; number < 100; number++) {
             var _ = settings.putSetting(webhook("hook-" + number, "secret"));
         }
-        assertRefused(ErrorReason.ERROR_REASON_LIMIT_EXCEEDED, () -> settings.putSetting(webhook("more", "secret")));
+        assertRefused(RefusalReason.LIMIT_EXCEEDED, () -> settings.putSetting(webhook("more", "secret")));
         assertThatThrownBy(() -> settings.putSetting(webhook("hook-0", "x".repeat(16 << 10))))
                 .hasMessageContaining("at most 16384 bytes");
 
@@ -336,7 +336,7 @@ class AdministrationIT {
         DeleteRegionRequest delete =
                 DeleteRegionRequest.newBuilder().setName(name).build();
         var _ = regions.stub.deleteRegion(delete);
-        assertRefused(ErrorReason.ERROR_REASON_NOT_FOUND, () -> regions.stub.deleteRegion(delete));
+        assertRefused(RefusalReason.NOT_FOUND, () -> regions.stub.deleteRegion(delete));
     }
 
     private record RegionsOf(dev.anvil.metadata.v1.RegionCatalogueGrpc.RegionCatalogueBlockingStub stub) {
@@ -400,6 +400,6 @@ class AdministrationIT {
                 .isEqualTo("nowhere");
         CancelTaskRequest cancel = CancelTaskRequest.newBuilder().setTaskId(id).build();
         assertThat(tasks.cancelTask(cancel).getTaskId()).isEqualTo(id);
-        assertRefused(ErrorReason.ERROR_REASON_NOT_FOUND, () -> tasks.cancelTask(cancel));
+        assertRefused(RefusalReason.NOT_FOUND, () -> tasks.cancelTask(cancel));
     }
 }

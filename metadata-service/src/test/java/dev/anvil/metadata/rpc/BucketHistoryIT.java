@@ -34,7 +34,6 @@ import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.CreateBucketRequest;
 import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.DeleteBucketRequest;
-import dev.anvil.metadata.v1.ErrorReason;
 import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
@@ -68,7 +67,7 @@ class BucketHistoryIT {
         Bucket before = lookUp(name);
         delete(name);
         assertThat(deletedBuckets()).containsExactly(name);
-        assertRefused(ErrorReason.ERROR_REASON_NO_SUCH_BUCKET, () -> undelete(newTenant()));
+        assertRefused(RefusalReason.NO_SUCH_BUCKET, () -> undelete(newTenant()));
 
         undelete(tenant);
 
@@ -84,7 +83,7 @@ class BucketHistoryIT {
         delete(name);
         create(name);
 
-        assertRefused(ErrorReason.ERROR_REASON_BUCKET_EXISTS, () -> undelete(tenant));
+        assertRefused(RefusalReason.BUCKET_EXISTS, () -> undelete(tenant));
         assertThat(deletedBuckets()).containsExactly(name);
     }
 
@@ -114,12 +113,12 @@ class BucketHistoryIT {
         assertThat(Refusals.of(() -> putSetting(branch, "versioning", "Enabled"))
                         .refusal())
                 .isEqualTo(RefusalReason.INVALID_BUCKET_STATE);
-        assertRefused(ErrorReason.ERROR_REASON_BUCKET_NOT_EMPTY, () -> delete(name));
+        assertRefused(RefusalReason.BUCKET_NOT_EMPTY, () -> delete(name));
         assertThat(Refusals.of(() -> deleteBranch(name)).refusal()).isEqualTo(RefusalReason.INVALID_BUCKET_STATE);
 
         deleteBranch(branch);
 
-        assertRefused(ErrorReason.ERROR_REASON_NO_SUCH_BUCKET, () -> lookUp(branch));
+        assertRefused(RefusalReason.NO_SUCH_BUCKET, () -> lookUp(branch));
         assertThat(deletedBuckets()).isEmpty();
         delete(name);
     }
@@ -205,9 +204,9 @@ class BucketHistoryIT {
         String other = newTenant();
 
         assertRefused(
-                ErrorReason.ERROR_REASON_NO_SUCH_BUCKET,
+                RefusalReason.NO_SUCH_BUCKET,
                 () -> history.createBranch(branchRequest().setTenantId(other).build()));
-        assertRefused(ErrorReason.ERROR_REASON_INVALID_ARGUMENT, () -> create(name + "--at-daily"));
+        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> create(name + "--at-daily"));
     }
 
     private CreateBranchRequest.Builder branchRequest() {

@@ -13,7 +13,6 @@ import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.DeleteBucketRequest;
 import dev.anvil.metadata.v1.DeleteObjectRequest;
 import dev.anvil.metadata.v1.DeleteTenantRequest;
-import dev.anvil.metadata.v1.ErrorReason;
 import dev.anvil.metadata.v1.ListBucketsRequest;
 import dev.anvil.metadata.v1.ListBucketsResponse;
 import dev.anvil.metadata.v1.LookUpBucketRequest;
@@ -22,6 +21,7 @@ import dev.anvil.metadata.v1.PutBucketSettingRequest;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
+import dev.anvil.runtime.failure.RefusalReason;
 import io.grpc.StatusRuntimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,24 +58,24 @@ class BucketIT {
     @Test
     void bucketNameIsUniqueOverAllTenants() {
         create(name, tenant);
-        assertRefused(ErrorReason.ERROR_REASON_BUCKET_ALREADY_OWNED, () -> create(name, tenant));
+        assertRefused(RefusalReason.BUCKET_ALREADY_OWNED, () -> create(name, tenant));
         String other = tenants.createTenant(CreateTenantRequest.newBuilder()
                         .setName(RunningService.fresh("other"))
                         .build())
                 .getTenantId();
-        assertRefused(ErrorReason.ERROR_REASON_BUCKET_EXISTS, () -> create(name, other));
+        assertRefused(RefusalReason.BUCKET_EXISTS, () -> create(name, other));
     }
 
     @Test
     void refusesInvalidNamesAndTenants() {
-        assertRefused(ErrorReason.ERROR_REASON_INVALID_ARGUMENT, () -> create("Not_A_Bucket", tenant));
-        assertRefused(ErrorReason.ERROR_REASON_INVALID_ARGUMENT, () -> create(name, "no-uuid"));
+        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> create("Not_A_Bucket", tenant));
+        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> create(name, "no-uuid"));
     }
 
     @Test
     void unknownBucketHasAReason() {
-        assertRefused(ErrorReason.ERROR_REASON_NO_SUCH_BUCKET, this::lookUp);
-        assertRefused(ErrorReason.ERROR_REASON_NO_SUCH_BUCKET, this::delete);
+        assertRefused(RefusalReason.NO_SUCH_BUCKET, this::lookUp);
+        assertRefused(RefusalReason.NO_SUCH_BUCKET, this::delete);
     }
 
     @Test
@@ -83,7 +83,7 @@ class BucketIT {
         create(name, tenant);
         DeleteTenantRequest request =
                 DeleteTenantRequest.newBuilder().setName(tenantName).build();
-        assertRefused(ErrorReason.ERROR_REASON_TENANT_NOT_EMPTY, () -> tenants.deleteTenant(request));
+        assertRefused(RefusalReason.TENANT_NOT_EMPTY, () -> tenants.deleteTenant(request));
         delete();
         tenants.deleteTenant(request);
     }
@@ -104,7 +104,7 @@ class BucketIT {
                 .setBucketId(bucket.getBucketId())
                 .setKey("key")
                 .build());
-        assertRefused(ErrorReason.ERROR_REASON_BUCKET_NOT_EMPTY, this::delete);
+        assertRefused(RefusalReason.BUCKET_NOT_EMPTY, this::delete);
     }
 
     @Test

@@ -3,8 +3,8 @@ package dev.anvil.metadata.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.anvil.metadata.v1.ErrorReason;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.StatusRuntimeException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -17,7 +17,7 @@ final class Refusals {
         return GrpcStatusConverter.fromStatus(catchThrowableOfType(StatusRuntimeException.class, call));
     }
 
-    static void assertRefused(ErrorReason reason, ThrowingCallable call) {
-        assertThat("ERROR_REASON_" + of(call).reason()).isEqualTo(reason.name());
+    static void assertRefused(RefusalReason reason, ThrowingCallable call) {
+        assertThat(of(call).reason()).isEqualTo(reason.name());
     }
 }

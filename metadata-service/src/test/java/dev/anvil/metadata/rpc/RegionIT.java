@@ -4,10 +4,10 @@ import static dev.anvil.metadata.rpc.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.metadata.v1.CreateRegionRequest;
-import dev.anvil.metadata.v1.ErrorReason;
 import dev.anvil.metadata.v1.ListRegionsRequest;
 import dev.anvil.metadata.v1.Region;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,8 +25,7 @@ class RegionIT {
         Region made = create(RunningService.REGION, "https://s3.example.com");
         assertThat(made.getEndpoint()).isEqualTo("https://s3.example.com");
         assertRefused(
-                ErrorReason.ERROR_REASON_ALREADY_EXISTS,
-                () -> create(RunningService.REGION, "https://elsewhere.example.com"));
+                RefusalReason.ALREADY_EXISTS, () -> create(RunningService.REGION, "https://elsewhere.example.com"));
     }
 
     @Test
@@ -36,12 +35,12 @@ class RegionIT {
         Region made = create(name, "https://s3.example.com");
         assertThat(create(name, "")).isEqualTo(made);
         assertThat(create(name, "https://s3.example.com")).isEqualTo(made);
-        assertRefused(ErrorReason.ERROR_REASON_ALREADY_EXISTS, () -> create(name, "https://elsewhere.example.com"));
+        assertRefused(RefusalReason.ALREADY_EXISTS, () -> create(name, "https://elsewhere.example.com"));
     }
 
     @Test
     void refusesInvalidNames() {
-        assertRefused(ErrorReason.ERROR_REASON_INVALID_ARGUMENT, () -> create("Not A Region", ""));
+        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> create("Not A Region", ""));
     }
 
     @ParameterizedTest

@@ -25,7 +25,6 @@ import dev.anvil.metadata.v1.CreateUploadRequest;
 import dev.anvil.metadata.v1.DeleteBucketRequest;
 import dev.anvil.metadata.v1.DeleteObjectRequest;
 import dev.anvil.metadata.v1.DeleteObjectsRequest;
-import dev.anvil.metadata.v1.ErrorReason;
 import dev.anvil.metadata.v1.ListObjectsRequest;
 import dev.anvil.metadata.v1.ListPartsRequest;
 import dev.anvil.metadata.v1.ListUploadsRequest;
@@ -137,7 +136,7 @@ class RegionalCatalogueIT {
                         .build())
                 .getResultsList();
         assertThat(results.get(0).getDeleted().getExisted()).isTrue();
-        assertThat(results.get(1).getRefused().getReason()).isEqualTo(ErrorReason.ERROR_REASON_PRECONDITION_FAILED);
+        assertThat(results.get(1).getRefused().getReasonName()).isEqualTo("PRECONDITION_FAILED");
         assertThat(results.get(2).getDeleted().getExisted()).isFalse();
     }
 

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import dev.anvil.metadata.database.TestPostgres;
-import dev.anvil.metadata.v1.ErrorReason;
 import dev.anvil.metadata.v1.ListRegionsRequest;
 import dev.anvil.metadata.v1.LookUpObjectRequest;
 import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -93,7 +93,7 @@ class StartIT {
     void startsWithTheRegionalDatabaseOnly() {
         try (RunningService onlyRegional = RunningService.start("", regional.url(), Map.of())) {
             assertRefused(
-                    ErrorReason.ERROR_REASON_NO_SUCH_KEY,
+                    RefusalReason.NO_SUCH_KEY,
                     () -> ObjectCatalogueGrpc.newBlockingStub(onlyRegional.channel())
                             .lookUpObject(LookUpObjectRequest.newBuilder()
                                     .setBucketId(ByteString.copyFrom(new byte[16]))

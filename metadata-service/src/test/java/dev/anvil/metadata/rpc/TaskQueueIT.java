@@ -8,7 +8,6 @@ import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.v1.CompleteTasksRequest;
 import dev.anvil.metadata.v1.CountTasksRequest;
 import dev.anvil.metadata.v1.CountTasksResponse;
-import dev.anvil.metadata.v1.ErrorReason;
 import dev.anvil.metadata.v1.ExtendLeasesRequest;
 import dev.anvil.metadata.v1.FailTaskRequest;
 import dev.anvil.metadata.v1.LeaseRef;
@@ -21,6 +20,7 @@ import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.metadata.v1.TaskState;
 import dev.anvil.metadata.v1.TaskType;
 import dev.anvil.model.DriveId;
+import dev.anvil.runtime.failure.RefusalReason;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -133,7 +133,7 @@ class TaskQueueIT {
         assertThat(again.getAttempts()).isOne();
         assertThat(again.getFence()).isGreaterThan(dead.getFence());
         assertRefused(
-                ErrorReason.ERROR_REASON_CONFLICT,
+                RefusalReason.CONFLICT,
                 () -> queue.retryTask(RetryTaskRequest.newBuilder()
                         .setTaskId(again.getTaskId())
                         .build()));
@@ -208,9 +208,9 @@ class TaskQueueIT {
 
     @Test
     void refusesInvalidRequests() {
-        assertRefused(ErrorReason.ERROR_REASON_INVALID_ARGUMENT, () -> lease(1, 0));
+        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> lease(1, 0));
         assertRefused(
-                ErrorReason.ERROR_REASON_NOT_FOUND,
+                RefusalReason.NOT_FOUND,
                 () -> queue.retryTask(
                         RetryTaskRequest.newBuilder().setTaskId(-1).build()));
     }

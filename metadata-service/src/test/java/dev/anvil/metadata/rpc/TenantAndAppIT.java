@@ -12,7 +12,6 @@ import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.Credential;
 import dev.anvil.metadata.v1.DeleteAppRequest;
 import dev.anvil.metadata.v1.DeleteTenantRequest;
-import dev.anvil.metadata.v1.ErrorReason;
 import dev.anvil.metadata.v1.ListAppsRequest;
 import dev.anvil.metadata.v1.ListTenantsRequest;
 import dev.anvil.metadata.v1.ListTenantsResponse;
@@ -22,6 +21,7 @@ import dev.anvil.metadata.v1.PolicyRequest;
 import dev.anvil.metadata.v1.ResetSecretRequest;
 import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
+import dev.anvil.runtime.failure.RefusalReason;
 import org.junit.jupiter.api.Test;
 
 class TenantAndAppIT {
@@ -45,7 +45,7 @@ class TenantAndAppIT {
     @Test
     void tenantIsCreatedOnce() {
         createTenant();
-        assertRefused(ErrorReason.ERROR_REASON_ALREADY_EXISTS, this::createTenant);
+        assertRefused(RefusalReason.ALREADY_EXISTS, this::createTenant);
     }
 
     @Test
@@ -95,7 +95,7 @@ class TenantAndAppIT {
         assertThat(made.getApp().getClientId()).isEqualTo(clientId);
         assertThat(lookUp(clientId).getClientSecret()).isEqualTo("a-secret-of-ones-own/+=");
         assertRefused(
-                ErrorReason.ERROR_REASON_ALREADY_EXISTS,
+                RefusalReason.ALREADY_EXISTS,
                 () -> apps.createApp(CreateAppRequest.newBuilder()
                         .setTenant(tenant)
                         .setName("another")
@@ -107,20 +107,20 @@ class TenantAndAppIT {
     void appIsCreatedOnce() {
         createTenant();
         createApp("once", "*", "*");
-        assertRefused(ErrorReason.ERROR_REASON_ALREADY_EXISTS, () -> createApp("once", "*", "*"));
+        assertRefused(RefusalReason.ALREADY_EXISTS, () -> createApp("once", "*", "*"));
     }
 
     @Test
     void appNeedsAnExistingTenant() {
-        assertRefused(ErrorReason.ERROR_REASON_NOT_FOUND, () -> createApp("homeless", "*", "*"));
+        assertRefused(RefusalReason.NOT_FOUND, () -> createApp("homeless", "*", "*"));
     }
 
     @Test
     void refusesInvalidPolicies() {
         createTenant();
-        assertRefused(ErrorReason.ERROR_REASON_INVALID_ARGUMENT, () -> createApp("a", "object:raed", "*"));
-        assertRefused(ErrorReason.ERROR_REASON_INVALID_ARGUMENT, () -> createApp("a", "object:read", "photos/*/a"));
-        assertRefused(ErrorReason.ERROR_REASON_INVALID_ARGUMENT, () -> createApp("a", "object:read", "Photos"));
+        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> createApp("a", "object:raed", "*"));
+        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> createApp("a", "object:read", "photos/*/a"));
+        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> createApp("a", "object:read", "Photos"));
     }
 
     @Test
@@ -161,8 +161,8 @@ class TenantAndAppIT {
         DeleteAppRequest request =
                 DeleteAppRequest.newBuilder().setTenant(tenant).setName("gone").build();
         apps.deleteApp(request);
-        assertRefused(ErrorReason.ERROR_REASON_NOT_FOUND, () -> lookUp(clientId));
-        assertRefused(ErrorReason.ERROR_REASON_NOT_FOUND, () -> apps.deleteApp(request));
+        assertRefused(RefusalReason.NOT_FOUND, () -> lookUp(clientId));
+        assertRefused(RefusalReason.NOT_FOUND, () -> apps.deleteApp(request));
     }
 
     @Test
@@ -170,9 +170,9 @@ class TenantAndAppIT {
         createTenant();
         String clientId = createApp("goes-too", "*", "*").getApp().getClientId();
         tenants.deleteTenant(DeleteTenantRequest.newBuilder().setName(tenant).build());
-        assertRefused(ErrorReason.ERROR_REASON_NOT_FOUND, () -> lookUp(clientId));
+        assertRefused(RefusalReason.NOT_FOUND, () -> lookUp(clientId));
         assertRefused(
-                ErrorReason.ERROR_REASON_NOT_FOUND,
+                RefusalReason.NOT_FOUND,
                 () -> apps.listApps(
                         ListAppsRequest.newBuilder().setTenant(tenant).build()));
     }
@@ -194,7 +194,7 @@ class TenantAndAppIT {
 
     @Test
     void invalidClientIdIsUnknown() {
-        assertRefused(ErrorReason.ERROR_REASON_NOT_FOUND, () -> lookUp("no such\0thing"));
+        assertRefused(RefusalReason.NOT_FOUND, () -> lookUp("no such\0thing"));
     }
 
     private Tenant createTenant() {

@@ -38,18 +38,7 @@ final class LeftoverServer {
 
     private void stop(ProcessHandle server) throws IOException, InterruptedException {
         try {
-            tools.run(
-                    folder.log(),
-                    TIMEOUT,
-                    "",
-                    "pg_ctl",
-                    "stop",
-                    "-D",
-                    folder.data().toString(),
-                    "-m",
-                    "fast",
-                    "-t",
-                    String.valueOf(TIMEOUT.toSeconds()));
+            tools.control(TIMEOUT, "stop", "-m", "fast");
         } catch (IOException _) {
             // The server did not stop in time. The next start recovers from the write-ahead log.
             server.destroyForcibly();

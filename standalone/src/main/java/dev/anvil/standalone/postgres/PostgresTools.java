@@ -17,17 +17,19 @@ import java.util.concurrent.TimeUnit;
 final class PostgresTools {
     private static final List<String> USER_NAMESPACE = List.of("unshare", "--user");
 
+    private final PostgresFolder folder;
     private final Path home;
     private final List<String> prefix;
 
-    private PostgresTools(Path home, List<String> prefix) {
+    private PostgresTools(PostgresFolder folder, Path home, List<String> prefix) {
+        this.folder = folder;
         this.home = home;
         this.prefix = prefix;
     }
 
-    static PostgresTools in(Path home) throws IOException, InterruptedException {
+    static PostgresTools in(Path home, PostgresFolder folder) throws IOException, InterruptedException {
         boolean root = "root".equals(System.getProperty("user.name"));
-        PostgresTools tools = new PostgresTools(home, root ? USER_NAMESPACE : List.of());
+        PostgresTools tools = new PostgresTools(folder, home, root ? USER_NAMESPACE : List.of());
         if (root && !canUseUserNamespaces()) {
             throw new InvalidSettingException(
                     "the user",
@@ -48,9 +50,17 @@ final class PostgresTools {
         }
     }
 
+    /** Executes a command of {@code pg_ctl}, and waits until it has taken effect. */
+    void control(Duration limit, String... command) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.addAll(List.of("-D", folder.data().toString(), "-w", "-t", String.valueOf(limit.toSeconds())));
+        run(limit, "", "pg_ctl", arguments.toArray(String[]::new));
+    }
+
     /** Runs a program to its end. Its output is written to the log, and the end of it is included in the exception. */
-    void run(Path log, Duration limit, String input, String program, String... arguments)
+    void run(Duration limit, String input, String program, String... arguments)
             throws IOException, InterruptedException {
+        Path log = folder.log();
         List<String> command = new ArrayList<>(prefix);
         command.add(home.resolve("bin").resolve(program).toString());
         command.addAll(List.of(arguments));

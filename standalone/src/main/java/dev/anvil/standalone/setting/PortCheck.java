@@ -52,7 +52,8 @@ public final class PortCheck {
         }
     }
 
-    private static HostPort bind(HostPort requested) throws IOException {
+    /** Returns the address with the port that was bound, which is a free one instead of 0. */
+    public static HostPort bind(HostPort requested) throws IOException {
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getByName(requested.host()), requested.port()));
@@ -98,7 +99,7 @@ public final class PortCheck {
     }
 
     /** Returns the address, with another free port if the given one is taken. */
-    static HostPort freeOrAny(HostPort requested) {
+    public static HostPort freeOrAny(HostPort requested) {
         try {
             return bind(requested);
         } catch (IOException _) {

@@ -3,7 +3,6 @@ package dev.anvil.hostile;
 import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3Response;
-import io.grpc.BindableService;
 import io.grpc.ServiceDescriptor;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +23,7 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.core.type.filter.AssignableTypeFilter;
+import org.springframework.core.type.filter.RegexPatternTypeFilter;
 import org.springframework.core.type.filter.TypeFilter;
 import org.springframework.stereotype.Controller;
 
@@ -43,6 +43,8 @@ final class EntryPoints {
     private static final String PACKAGE = "dev.anvil";
     private static final String CONSOLE = "dev.anvil.console.";
 
+    private static final Pattern GENERATED_SERVICE = Pattern.compile(".*\\.v[0-9]+\\.\\w+Grpc");
+
     /** Spring adds them to every gRPC server. */
     private static final List<String> SERVICES_OF_SPRING =
             List.of("grpc.health.v1.Health", "grpc.reflection.v1.ServerReflection");
@@ -61,7 +63,7 @@ final class EntryPoints {
         protocols().forEach(type -> all.add("http " + type.getSimpleName()));
         classes(new AssignableTypeFilter(AwsQueryApi.class)).forEach(type -> all.add("query " + type.getSimpleName()));
         SERVICES_OF_SPRING.forEach(name -> all.add("grpc " + name));
-        classes(new AssignableTypeFilter(BindableService.class)).forEach(type -> all.add("grpc " + service(type)));
+        classes(new RegexPatternTypeFilter(GENERATED_SERVICE)).forEach(type -> all.add("grpc " + service(type)));
         classes(new AnnotationTypeFilter(Controller.class)).forEach(type -> all.add("console " + page(type)));
         ports().forEach(setting -> all.add("port " + setting));
         return all;
@@ -90,15 +92,7 @@ final class EntryPoints {
                         .anyMatch(method -> method.getReturnType() == S3Response.class));
     }
 
-    /** The generated class of a service declares its descriptor, and contains the types that are implemented. */
-    private static String service(Class<?> implementation) {
-        Class<?> generated = Stream.concat(
-                        Stream.of(implementation.getSuperclass()), Arrays.stream(implementation.getInterfaces()))
-                .map(Class::getDeclaringClass)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElseThrow(
-                        () -> new AssertionError(implementation + " must implement the AsyncService of its service"));
+    private static String service(Class<?> generated) {
         try {
             return ((ServiceDescriptor)
                             generated.getMethod("getServiceDescriptor").invoke(null))

@@ -3,6 +3,7 @@ package dev.anvil.gateway.http.oneport;
 import dev.anvil.gateway.http.LoopbackConnector;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.web.server.servlet.context.ServletWebServerInitializedEvent;
@@ -35,10 +36,6 @@ final class TomcatAddress
 
     @Override
     public InetSocketAddress get() {
-        InetSocketAddress current = address;
-        if (current == null) {
-            throw new IllegalStateException("the HTTP port is not open yet");
-        }
-        return current;
+        return Objects.requireNonNull(address, "the HTTP port is not open yet");
     }
 }

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.s3.acl;
 
+import static dev.anvil.s3.error.S3ErrorException.invalidArgument;
+
 import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclGrant;
 import dev.anvil.gateway.acl.AclPermission;
@@ -42,7 +44,7 @@ record AclHeaders(@Nullable CannedAcl canned, Map<AclPermission, String> grants)
                     S3ErrorCode.INVALID_REQUEST, "Specifying both Canned ACLs and Header Grants is not allowed");
         }
         if (name != null) {
-            CannedAcl canned = CannedAcl.of(name).orElseThrow(() -> GranteeLookup.invalid("Invalid ACL", CANNED, name));
+            CannedAcl canned = CannedAcl.of(name).orElseThrow(() -> invalidArgument("Invalid ACL", CANNED, name));
             return Optional.of(new AclHeaders(canned, Map.of()));
         }
         Map<AclPermission, String> grants = new EnumMap<>(AclPermission.class);
@@ -86,7 +88,7 @@ record AclHeaders(@Nullable CannedAcl canned, Map<AclPermission, String> grants)
             case "id" -> grantees.withId(value, owner);
             case "emailAddress" -> grantees.withEmail(value);
             case "uri" -> GranteeLookup.group(value);
-            default -> throw GranteeLookup.invalid("Argument format not recognized", GRANT + "*", text);
+            default -> throw invalidArgument("Argument format not recognized", GRANT + "*", text);
         };
     }
 
@@ -97,7 +99,7 @@ record AclHeaders(@Nullable CannedAcl canned, Map<AclPermission, String> grants)
             case "read-acp" -> AclPermission.READ_ACP;
             case "write-acp" -> AclPermission.WRITE_ACP;
             case "full-control" -> AclPermission.FULL_CONTROL;
-            default -> throw GranteeLookup.invalid("Argument format not recognized", GRANT + header, "");
+            default -> throw invalidArgument("Argument format not recognized", GRANT + header, "");
         };
     }
 }

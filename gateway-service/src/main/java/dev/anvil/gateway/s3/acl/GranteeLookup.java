@@ -1,5 +1,7 @@
 package dev.anvil.gateway.s3.acl;
 
+import static dev.anvil.s3.error.S3ErrorException.invalidArgument;
+
 import dev.anvil.gateway.acl.Grantee;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
@@ -28,7 +30,7 @@ final class GranteeLookup {
         }
         return (id.matches(CANONICAL_ID) ? tenants.findByCanonicalId(id) : Optional.<Tenant>empty())
                 .map(GranteeLookup::user)
-                .orElseThrow(() -> invalid("Invalid id", "CanonicalUser/ID", id));
+                .orElseThrow(() -> invalidArgument("Invalid id", "CanonicalUser/ID", id));
     }
 
     Grantee withEmail(String email) {
@@ -43,16 +45,10 @@ final class GranteeLookup {
     }
 
     static Grantee group(String uri) {
-        return Grantee.Group.ofUri(uri).orElseThrow(() -> invalid("Invalid group uri", "Group/URI", uri));
+        return Grantee.Group.ofUri(uri).orElseThrow(() -> invalidArgument("Invalid group uri", "Group/URI", uri));
     }
 
     static Grantee.User user(Tenant tenant) {
         return new Grantee.User(tenant.canonicalId(), tenant.displayName());
-    }
-
-    static S3ErrorException invalid(String message, String name, String value) {
-        return new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, message)
-                .with("ArgumentName", name)
-                .with("ArgumentValue", value);
     }
 }

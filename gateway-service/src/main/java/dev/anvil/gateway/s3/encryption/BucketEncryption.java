@@ -9,7 +9,6 @@ import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
 import dev.anvil.s3.xml.XmlWriter;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -33,15 +32,14 @@ public record BucketEncryption(RequestedEncryption encryption, boolean bucketKey
     private static BucketEncryption parse(XmlElement root) {
         List<XmlElement> rules = root.children("Rule");
         if (rules.size() != 1) {
-            throw malformed();
+            throw XmlReader.malformed();
         }
         XmlElement rule = rules.getFirst();
         boolean bucketKey = rule.text("BucketKeyEnabled")
                 .map(String::strip)
                 .filter("true"::equalsIgnoreCase)
                 .isPresent();
-        XmlElement byDefault =
-                rule.child("ApplyServerSideEncryptionByDefault").orElseThrow(BucketEncryption::malformed);
+        XmlElement byDefault = rule.requiredChild("ApplyServerSideEncryptionByDefault");
         Optional<String> key =
                 byDefault.text("KMSMasterKeyID").map(String::strip).filter(name -> !name.isEmpty());
         return switch (byDefault.text("SSEAlgorithm").map(String::strip).orElse("")) {
@@ -56,27 +54,21 @@ public record BucketEncryption(RequestedEncryption encryption, boolean bucketKey
             case EncryptionHeaders.KMS ->
                 new BucketEncryption(new RequestedEncryption.SseKms(key, EncryptionContext.NONE, bucketKey), bucketKey);
             case EncryptionHeaders.KMS_DSSE -> throw EncryptionHeaders.dsseNotImplemented();
-            default -> throw malformed();
+            default -> throw XmlReader.malformed();
         };
     }
 
     /** Returns the document that is stored and returned. */
     public String document() {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        XmlWriter xml = new XmlWriter(out);
-        xml.openRoot("ServerSideEncryptionConfiguration").open("Rule").open("ApplyServerSideEncryptionByDefault");
-        switch (encryption) {
-            case RequestedEncryption.SseS3 _ -> xml.element("SSEAlgorithm", EncryptionHeaders.AES256);
-            case RequestedEncryption.SseKms sseKms ->
-                xml.element("SSEAlgorithm", EncryptionHeaders.KMS)
-                        .optional("KMSMasterKeyID", sseKms.name().orElse(null));
-        }
-        xml.close().element("BucketKeyEnabled", bucketKey).close().close();
-        xml.finish();
-        return out.toString(StandardCharsets.UTF_8);
-    }
-
-    private static S3ErrorException malformed() {
-        return new S3ErrorException(S3ErrorCode.MALFORMED_XML);
+        return XmlWriter.document(xml -> {
+            xml.openRoot("ServerSideEncryptionConfiguration").open("Rule").open("ApplyServerSideEncryptionByDefault");
+            switch (encryption) {
+                case RequestedEncryption.SseS3 _ -> xml.element("SSEAlgorithm", EncryptionHeaders.AES256);
+                case RequestedEncryption.SseKms sseKms ->
+                    xml.element("SSEAlgorithm", EncryptionHeaders.KMS)
+                            .optional("KMSMasterKeyID", sseKms.name().orElse(null));
+            }
+            xml.close().element("BucketKeyEnabled", bucketKey).close().close();
+        });
     }
 }

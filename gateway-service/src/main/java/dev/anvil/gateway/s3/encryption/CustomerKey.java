@@ -1,5 +1,7 @@
 package dev.anvil.gateway.s3.encryption;
 
+import static dev.anvil.s3.error.S3ErrorException.invalidArgument;
+
 import dev.anvil.model.crypto.Hashes;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -39,25 +41,25 @@ final class CustomerKey {
             return Optional.empty();
         }
         if (algorithm == null) {
-            throw invalid(
-                    prefix + "algorithm",
+            throw invalidArgument(
                     "Requests specifying Server Side Encryption with Customer provided keys must provide a valid "
-                            + "encryption algorithm.");
+                            + "encryption algorithm.",
+                    prefix + "algorithm");
         }
         if (!algorithm.equals("AES256")) {
             throw new S3ErrorException(S3ErrorCode.INVALID_ENCRYPTION_ALGORITHM);
         }
         byte[] bytes = base64(key);
         if (bytes.length != KEY_BYTES) {
-            throw invalid(
-                    prefix + "key",
+            throw invalidArgument(
                     "Requests specifying Server Side Encryption with Customer provided keys must provide an appropriate "
-                            + "secret key.");
+                            + "secret key.",
+                    prefix + "key");
         }
         if (md5 == null
                 || !MessageDigest.isEqual(base64(md5), Hashes.digest("MD5").digest(bytes))) {
-            throw invalid(
-                    prefix + "key-md5", "The calculated MD5 hash of the key did not match the hash that was provided.");
+            throw invalidArgument(
+                    "The calculated MD5 hash of the key did not match the hash that was provided.", prefix + "key-md5");
         }
         return Optional.of(new CustomerKey(bytes, md5));
     }
@@ -77,10 +79,6 @@ final class CustomerKey {
         } catch (IllegalArgumentException _) {
             return new byte[0];
         }
-    }
-
-    private static S3ErrorException invalid(String name, String message) {
-        return new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, message).with("ArgumentName", name);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.anvil.gateway.s3.encryption;
 
 import dev.anvil.catalogue.attribute.EncryptionContext;
-import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -43,10 +42,9 @@ final class EncryptionContextHeaderParser {
     }
 
     private static S3ErrorException invalid() {
-        return new S3ErrorException(
-                        S3ErrorCode.INVALID_ARGUMENT,
-                        "The encryption context must be a JSON object with string values, encoded in Base64, of at most "
-                                + MAX_CHARACTERS + " characters.")
-                .with("ArgumentName", EncryptionHeaders.CONTEXT);
+        return S3ErrorException.invalidArgument(
+                "The encryption context must be a JSON object with string values, encoded in Base64, of at most "
+                        + MAX_CHARACTERS + " characters.",
+                EncryptionHeaders.CONTEXT);
     }
 }

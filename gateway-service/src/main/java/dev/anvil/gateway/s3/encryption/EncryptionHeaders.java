@@ -1,5 +1,7 @@
 package dev.anvil.gateway.s3.encryption;
 
+import static dev.anvil.s3.error.S3ErrorException.invalidArgument;
+
 import dev.anvil.catalogue.attribute.EncryptionContext;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -40,16 +42,17 @@ final class EncryptionHeaders {
                                 .orElse(EncryptionContext.NONE),
                         bucketKey));
             case KMS_DSSE -> throw dsseNotImplemented();
-            default -> throw invalid(algorithm, "The encryption method specified is not supported");
+            default -> throw invalidArgument("The encryption method specified is not supported", ALGORITHM, algorithm);
         };
     }
 
     private static void requireNoKmsKey(RequestHeaders headers, String algorithm) {
         if (headers.contains(KMS_KEY)) {
-            throw invalid(
-                    algorithm,
+            throw invalidArgument(
                     "Server Side Encryption with AWS KMS managed key requires HTTP header "
-                            + "x-amz-server-side-encryption : aws:kms");
+                            + "x-amz-server-side-encryption : aws:kms",
+                    ALGORITHM,
+                    algorithm);
         }
     }
 
@@ -64,11 +67,5 @@ final class EncryptionHeaders {
         return new S3ErrorException(
                 S3ErrorCode.NOT_IMPLEMENTED,
                 "Encryption in two layers (aws:kms:dsse) is not implemented. Use aws:kms.");
-    }
-
-    private static S3ErrorException invalid(String value, String message) {
-        return new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, message)
-                .with("ArgumentName", ALGORITHM)
-                .with("ArgumentValue", value);
     }
 }

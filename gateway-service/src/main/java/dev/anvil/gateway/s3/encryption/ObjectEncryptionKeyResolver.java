@@ -47,21 +47,18 @@ public final class ObjectEncryptionKeyResolver {
      */
     public Optional<NewObjectDataKey> forPart(RequestHeaders headers, Upload upload) {
         Optional<CustomerKey> customerKey = CustomerKey.of(headers);
-        return switch (upload.attributes().protection().encryption()) {
-            case null -> {
-                refuseCustomerKey(
-                        customerKey, "The multipart upload initiate did not request encryption with a customer key.");
-                yield Optional.empty();
-            }
+        Encryption encryption = upload.attributes().protection().encryption();
+        if (!(encryption instanceof Encryption.CustomerKey)) {
+            refuseCustomerKey(
+                    customerKey, "The multipart upload initiate did not request encryption with a customer key.");
+        }
+        return switch (encryption) {
+            case null -> Optional.empty();
             case Encryption.ServiceKey stored -> {
-                refuseCustomerKey(
-                        customerKey, "The multipart upload initiate did not request encryption with a customer key.");
                 requireSameEncryption(headers, RequestedEncryption.SseS3.class);
                 yield Optional.of(new NewObjectDataKey(dataKeys.unwrap(stored), stored));
             }
             case Encryption.NamedKey stored -> {
-                refuseCustomerKey(
-                        customerKey, "The multipart upload initiate did not request encryption with a customer key.");
                 requireSameEncryption(headers, RequestedEncryption.SseKms.class);
                 yield Optional.of(new NewObjectDataKey(dataKeys.unwrap(stored), stored));
             }
@@ -89,10 +86,9 @@ public final class ObjectEncryptionKeyResolver {
     /** Returns the key to decrypt a version, or throws if the request lacks the client's key. */
     public Optional<DataKey> toRead(RequestHeaders headers, ObjectVersion version) {
         if (headers.contains(EncryptionHeaders.ALGORITHM)) {
-            throw new S3ErrorException(
-                            S3ErrorCode.INVALID_ARGUMENT,
-                            "x-amz-server-side-encryption header is not supported for this operation.")
-                    .with("ArgumentName", EncryptionHeaders.ALGORITHM);
+            throw S3ErrorException.invalidArgument(
+                    "x-amz-server-side-encryption header is not supported for this operation.",
+                    EncryptionHeaders.ALGORITHM);
         }
         return toRead(CustomerKey.of(headers), version);
     }
@@ -102,28 +98,17 @@ public final class ObjectEncryptionKeyResolver {
     }
 
     private Optional<DataKey> toRead(Optional<CustomerKey> customerKey, ObjectVersion version) {
-        return switch (version.attributes().protection().encryption()) {
-            case null -> {
-                refuseCustomerKey(customerKey, "The encryption parameters are not applicable to this object.");
-                yield Optional.empty();
-            }
-            case Encryption.ServiceKey stored -> {
-                refuseCustomerKey(customerKey, "The encryption parameters are not applicable to this object.");
-                yield Optional.of(dataKeys.unwrap(stored));
-            }
-            case Encryption.NamedKey stored -> {
-                refuseCustomerKey(customerKey, "The encryption parameters are not applicable to this object.");
-                yield Optional.of(dataKeys.unwrap(stored));
-            }
-            case Encryption.CustomerKey stored -> {
-                CustomerKey key = requireMatchingKey(
-                        stored,
-                        customerKey,
-                        "The object was stored using a form of Server Side Encryption. The correct parameters must be "
-                                + "provided to retrieve the object.");
-                yield Optional.of(dataKeys.fromCustomerKey(key.bytes()));
-            }
-        };
+        Encryption encryption = version.attributes().protection().encryption();
+        if (encryption instanceof Encryption.CustomerKey stored) {
+            CustomerKey key = requireMatchingKey(
+                    stored,
+                    customerKey,
+                    "The object was stored using a form of Server Side Encryption. The correct parameters must be "
+                            + "provided to retrieve the object.");
+            return Optional.of(dataKeys.fromCustomerKey(key.bytes()));
+        }
+        refuseCustomerKey(customerKey, "The encryption parameters are not applicable to this object.");
+        return Optional.ofNullable(dataKeys.keyOf(encryption));
     }
 
     private CustomerKey requireMatchingKey(

@@ -68,9 +68,7 @@ final class FormReader {
             fields.put(name, readText());
             parts.next();
         }
-        throw new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, "POST requires exactly one file upload per request.")
-                .with("ArgumentName", "file")
-                .with("ArgumentValue", "0");
+        throw S3ErrorException.invalidArgument("POST requires exactly one file upload per request.", "file", "0");
     }
 
     /** A delimiter is followed by a line break, or by two dashes after the last part. */

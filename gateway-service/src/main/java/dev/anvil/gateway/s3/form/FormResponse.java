@@ -2,7 +2,6 @@ package dev.anvil.gateway.s3.form;
 
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.S3Response.Header;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.s3.xml.UrlEncoding;
 import java.util.Optional;
@@ -16,7 +15,7 @@ final class FormResponse {
 
     static S3Response of(Form form, S3Request.OfBucket request, ObjectKey key, S3Response stored) {
         String bucket = request.bucket().name().value();
-        String etag = header(stored, "ETag").orElse("");
+        String etag = stored.firstHeader("ETag").orElse("");
         String location =
                 request.context().origin().url().replaceFirst("/+$", "") + "/" + UrlEncoding.encodePath(key.value());
         Optional<String> redirect = form.field("success_action_redirect")
@@ -25,13 +24,13 @@ final class FormResponse {
         if (redirect.isPresent()) {
             String query = "bucket=" + UrlEncoding.encode(bucket) + "&key=" + UrlEncoding.encode(key.value()) + "&etag="
                     + UrlEncoding.encode(etag);
-            return withHeadersOf(S3Response.status(303), stored)
+            return stored.withStatus(303)
                     .header("Location", redirect.get() + (redirect.get().contains("?") ? "&" : "?") + query);
         }
         return switch (form.field("success_action_status").orElse("")) {
-            case "200" -> withHeadersOf(S3Response.ok(), stored).header("Location", location);
+            case "200" -> stored.withStatus(200).header("Location", location);
             case "201" ->
-                withHeadersOf(S3Response.status(201), stored)
+                stored.withStatus(201)
                         .header("Location", location)
                         .xml(xml -> xml.open("PostResponse")
                                 .element("Location", location)
@@ -39,22 +38,7 @@ final class FormResponse {
                                 .element("Key", key.value())
                                 .element("ETag", etag)
                                 .close());
-            default -> withHeadersOf(S3Response.noContent(), stored).header("Location", location);
+            default -> stored.withStatus(204).header("Location", location);
         };
-    }
-
-    private static S3Response withHeadersOf(S3Response response, S3Response stored) {
-        S3Response result = response;
-        for (Header header : stored.headers()) {
-            result = result.header(header.name(), header.value());
-        }
-        return result;
-    }
-
-    private static Optional<String> header(S3Response response, String name) {
-        return response.headers().stream()
-                .filter(header -> header.name().equalsIgnoreCase(name))
-                .map(Header::value)
-                .findFirst();
     }
 }

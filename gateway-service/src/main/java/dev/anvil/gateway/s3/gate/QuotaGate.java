@@ -24,34 +24,24 @@ final class QuotaGate implements AuthorizedRequestCheck {
 
     @Override
     public void check(S3Request request) {
-        switch (request) {
-            case S3Request.OfObject objectRequest -> {
-                switch (objectRequest.context().operation()) {
-                    case PUT_OBJECT -> {
-                        // The files of an archive are admitted one by one.
-                        if (!ArchiveExtraction.isRequested(
-                                objectRequest.context().headers())) {
-                            guard.admit(objectRequest.bucket(), 1, length(objectRequest.context()));
-                        }
-                    }
-                    case UPLOAD_PART -> guard.admit(objectRequest.bucket(), 0, length(objectRequest.context()));
-                    case COPY_OBJECT, CREATE_MULTIPART_UPLOAD -> guard.admit(objectRequest.bucket(), 1, 1);
-                    case UPLOAD_PART_COPY -> guard.admit(objectRequest.bucket(), 0, 1);
-                    default -> {
-                        // Adds no data.
-                    }
+        if (!(request instanceof S3Request.WithBucket target)) {
+            return;
+        }
+        S3RequestContext context = request.context();
+        switch (context.operation()) {
+            case PUT_OBJECT -> {
+                // The files of an archive are admitted one by one.
+                if (!ArchiveExtraction.isRequested(context.headers())) {
+                    guard.admit(target.bucket(), 1, length(context));
                 }
             }
-            case S3Request.OfBucket bucketRequest -> {
-                switch (bucketRequest.context().operation()) {
-                    case POST_OBJECT -> guard.admit(bucketRequest.bucket(), 1, length(bucketRequest.context()));
-                    default -> {
-                        // Adds no data.
-                    }
-                }
+            case POST_OBJECT -> guard.admit(target.bucket(), 1, length(context));
+            case UPLOAD_PART -> guard.admit(target.bucket(), 0, length(context));
+            case COPY_OBJECT, CREATE_MULTIPART_UPLOAD -> guard.admit(target.bucket(), 1, 1);
+            case UPLOAD_PART_COPY -> guard.admit(target.bucket(), 0, 1);
+            default -> {
+                // Other operations add no content.
             }
-            case S3Request.OfAccount _ -> {}
-            case S3Request.OfNewBucket _ -> {}
         }
     }
 

@@ -28,17 +28,8 @@ final class RegionRedirectGate implements AuthorizedRequestCheck {
 
     @Override
     public void check(S3Request request) {
-        switch (request) {
-            case S3Request.OfBucket bucketRequest ->
-                check(bucketRequest.context().operation(), bucketRequest.bucket());
-            case S3Request.OfObject objectRequest ->
-                check(objectRequest.context().operation(), objectRequest.bucket());
-            case S3Request.OfAccount _ -> {
-                // Listings contain the buckets of all regions.
-            }
-            case S3Request.OfNewBucket _ -> {
-                // The handler compares the requested region.
-            }
+        if (request instanceof S3Request.WithBucket target) {
+            check(request.context().operation(), target.bucket());
         }
     }
 

@@ -35,8 +35,7 @@ final class TenantQualifiedBucketGate implements AuthorizedRequestCheck {
                     throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
                 }
             }
-            case S3Request.OfBucket bucketRequest -> check(bucketRequest.context(), bucketRequest.bucket());
-            case S3Request.OfObject objectRequest -> check(objectRequest.context(), objectRequest.bucket());
+            case S3Request.WithBucket target -> check(request.context(), target.bucket());
         }
     }
 

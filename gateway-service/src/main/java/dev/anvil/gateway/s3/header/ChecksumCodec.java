@@ -79,4 +79,9 @@ public final class ChecksumCodec {
                 "Checksum algorithm provided is unsupported. Please try again with any of the valid types: "
                         + "[CRC32, CRC32C, CRC64NVME, SHA1, SHA256, SHA512, MD5, XXHASH64, XXHASH3, XXHASH128]");
     }
+
+    public static void writeWithType(XmlWriter xml, List<StoredChecksum> checksums) {
+        write(xml, checksums);
+        xml.optional("ChecksumType", checksums.isEmpty() ? null : type(checksums.getFirst()));
+    }
 }

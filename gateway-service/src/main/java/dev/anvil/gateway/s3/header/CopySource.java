@@ -62,6 +62,6 @@ public record CopySource(
     }
 
     private static S3ErrorException invalid(String message) {
-        return new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, message).with("ArgumentName", "x-amz-copy-source");
+        return S3ErrorException.invalidArgument(message, "x-amz-copy-source");
     }
 }

@@ -33,7 +33,7 @@ public final class ExpirationHeader {
                         () -> tags.stream().collect(Collectors.toMap(Tag::key, Tag::value))))
                 .map(due -> response.header(
                         "x-amz-expiration",
-                        "expiry-date=\"" + HttpDates.format(due.when()) + "\", rule-id=\""
+                        "expiry-date=\"" + S3Response.httpDate(due.when()) + "\", rule-id=\""
                                 + UrlEncoding.encode(due.rule()) + "\""))
                 .orElse(response);
     }

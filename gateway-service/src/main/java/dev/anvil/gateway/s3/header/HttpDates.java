@@ -3,17 +3,12 @@ package dev.anvil.gateway.s3.header;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.Optional;
 
-/** Parses and formats dates in headers. Invalid dates are ignored, as HTTP demands. */
-final class HttpDates {
-    private static final DateTimeFormatter FORMAT = DateTimeFormatter.ofPattern(
-                    "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH)
-            .withZone(ZoneOffset.UTC);
+/** Parses dates in headers. Invalid dates are ignored, as HTTP demands. */
+public final class HttpDates {
 
     private HttpDates() {}
 
@@ -26,12 +21,8 @@ final class HttpDates {
         }
     }
 
-    /** Uses two digits for the day, as S3 does. */
-    static String format(Instant instant) {
-        return FORMAT.format(instant);
-    }
-
-    private static Optional<Instant> parseIso(String text) {
+    /** Parses a time in ISO 8601 with an offset. */
+    public static Optional<Instant> parseIso(String text) {
         try {
             return Optional.of(OffsetDateTime.parse(text).toInstant());
         } catch (DateTimeException _) {

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.s3.header;
 
+import static dev.anvil.s3.error.S3ErrorException.invalidArgument;
+
 import dev.anvil.gateway.s3.S3RequestContext;
-import dev.anvil.s3.error.S3ErrorCode;
-import dev.anvil.s3.error.S3ErrorException;
 import java.util.OptionalInt;
 
 /** Parses numeric parameters. */
@@ -20,9 +20,9 @@ public final class NumberParameter {
                 return OptionalInt.of(number);
             }
         } catch (NumberFormatException _) {
-            throw invalid(name, text, "Provided " + name + " not an integer or within integer range");
+            throw invalidArgument("Provided " + name + " not an integer or within integer range", name, text);
         }
-        throw invalid(name, text, "Argument " + name + " must be an integer between " + min + " and " + max);
+        throw invalidArgument("Argument " + name + " must be an integer between " + min + " and " + max, name, text);
     }
 
     /** Returns the page size, limited to the maximum. */
@@ -31,11 +31,5 @@ public final class NumberParameter {
         return text == null || text.isEmpty()
                 ? max
                 : Math.min(max, of(context, name, 0, Integer.MAX_VALUE).orElse(max));
-    }
-
-    private static S3ErrorException invalid(String name, String text, String message) {
-        return new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, message)
-                .with("ArgumentName", name)
-                .with("ArgumentValue", text);
     }
 }

@@ -8,11 +8,8 @@ import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.RequestHeaders;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the id and time of the original in a request that sends a replica. */
@@ -55,19 +52,12 @@ public final class OriginalVersionParser {
         String text = headers.get(name);
         return text == null
                 ? null
-                : instant(text)
+                : HttpDates.parseIso(text)
+                        .map(time -> time.truncatedTo(ChronoUnit.MILLIS))
                         .filter(time -> time.isAfter(Instant.EPOCH) && time.isBefore(LATEST))
                         .orElseThrow(() -> new S3ErrorException(
                                 S3ErrorCode.INVALID_ARGUMENT,
                                 "The header " + name + " must be a time between 1970 and 2200, such as"
                                         + " 2026-12-24T18:00:00Z, not '" + text + "'."));
-    }
-
-    private static Optional<Instant> instant(String text) {
-        try {
-            return Optional.of(OffsetDateTime.parse(text).toInstant().truncatedTo(ChronoUnit.MILLIS));
-        } catch (DateTimeException _) {
-            return Optional.empty();
-        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.anvil.gateway.s3.header;
 
-import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -33,7 +32,6 @@ public final class PageTokenCodec {
     }
 
     private static S3ErrorException incorrect() {
-        return new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, "The continuation token provided is incorrect")
-                .with("ArgumentName", "continuation-token");
+        return S3ErrorException.invalidArgument("The continuation token provided is incorrect", "continuation-token");
     }
 }

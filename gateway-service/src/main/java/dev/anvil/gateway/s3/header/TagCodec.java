@@ -48,33 +48,27 @@ public final class TagCodec {
     }
 
     private static S3ErrorException invalidEncoding(String field) {
-        return new S3ErrorException(
-                        S3ErrorCode.INVALID_ARGUMENT,
-                        "The header 'x-amz-tagging' shall be encoded as UTF-8 then URLEncoded URL query parameters"
-                                + " without tag name duplicates.")
-                .with("ArgumentName", HEADER)
-                .with("ArgumentValue", field);
+        return S3ErrorException.invalidArgument(
+                "The header 'x-amz-tagging' shall be encoded as UTF-8 then URLEncoded URL query parameters"
+                        + " without tag name duplicates.",
+                HEADER,
+                field);
     }
 
     /** Parses a {@code Tagging} document. */
     public static List<Tag> of(byte[] document, int max) {
-        return XmlReader.parse(document, "Tagging", root -> {
-            XmlElement set = root.child("TagSet").orElseThrow(() -> new S3ErrorException(S3ErrorCode.MALFORMED_XML));
-            return of(set, max);
-        });
+        return XmlReader.parse(document, "Tagging", root -> of(root.requiredChild("TagSet"), max));
     }
 
     /** Parses the {@code Tag} elements within another document. */
     public static List<Tag> of(XmlElement set, int max) {
         return checked(
                 set.children("Tag").stream()
-                        .map(tag -> new Tag(required(tag, "Key"), required(tag, "Value")))
+                        .map(tag -> new Tag(
+                                tag.requiredChild("Key").text(),
+                                tag.requiredChild("Value").text()))
                         .toList(),
                 max);
-    }
-
-    private static String required(XmlElement tag, String name) {
-        return tag.text(name).orElseThrow(() -> new S3ErrorException(S3ErrorCode.MALFORMED_XML));
     }
 
     public static void write(XmlWriter xml, List<Tag> tags) {
@@ -90,9 +84,9 @@ public final class TagCodec {
 
     private static List<Tag> checked(List<Tag> tags, int max) {
         if (tags.size() > max) {
-            throw max == MAX_OF_OBJECT
-                    ? new S3ErrorException(S3ErrorCode.INVALID_TAG, "Object tags cannot be greater than " + max)
-                    : new S3ErrorException(S3ErrorCode.INVALID_TAG, "Bucket tags cannot be greater than " + max);
+            throw new S3ErrorException(
+                    S3ErrorCode.INVALID_TAG,
+                    (max == MAX_OF_OBJECT ? "Object" : "Bucket") + " tags cannot be greater than " + max);
         }
         for (Tag tag : tags) {
             if (tag.key().startsWith(RESERVED)) {

@@ -32,4 +32,13 @@ public final class UploadHeaders {
     public static Set<Algorithm> checksums(RequestBody body) {
         return Set.of(body.declaredChecksum().orElse(Algorithm.CRC64NVME));
     }
+
+    public static void requireCopyable(long bytes) {
+        if (bytes > MAX_BYTES) {
+            throw new S3ErrorException(
+                    S3ErrorCode.INVALID_REQUEST,
+                    "The specified copy source is larger than the maximum allowable size for a copy source: "
+                            + MAX_BYTES);
+        }
+    }
 }

@@ -2,7 +2,6 @@ package dev.anvil.gateway.s3.header;
 
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.model.VersionId;
-import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.Optional;
 
@@ -21,11 +20,10 @@ public final class VersionParameter {
     public static VersionId parse(String parameter) {
         String text = parameter.length() == UUID_LENGTH ? parameter.replace("-", "") : parameter;
         if (!VersionId.isValid(text)) {
-            throw new S3ErrorException(
-                            S3ErrorCode.INVALID_ARGUMENT,
-                            text.isEmpty() ? "Version id cannot be the empty string" : "Invalid version id specified")
-                    .with("ArgumentName", NAME)
-                    .with("ArgumentValue", parameter);
+            throw S3ErrorException.invalidArgument(
+                    text.isEmpty() ? "Version id cannot be the empty string" : "Invalid version id specified",
+                    NAME,
+                    parameter);
         }
         return new VersionId(text);
     }

@@ -1,7 +1,6 @@
 package dev.anvil.gateway.s3.listing;
 
 import dev.anvil.gateway.s3.S3RequestContext;
-import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.UrlEncoding;
 import java.util.function.UnaryOperator;
@@ -14,9 +13,8 @@ public record ListingKeyEncoder(boolean encoded) {
             case "" -> new ListingKeyEncoder(false);
             case "url" -> new ListingKeyEncoder(true);
             default ->
-                throw new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, "Invalid Encoding Method specified in Request")
-                        .with("ArgumentName", "encoding-type")
-                        .with("ArgumentValue", type);
+                throw S3ErrorException.invalidArgument(
+                        "Invalid Encoding Method specified in Request", "encoding-type", type);
         };
     }
 

@@ -10,7 +10,6 @@ import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
 import dev.anvil.s3.xml.XmlWriter;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.Period;
@@ -50,21 +49,21 @@ public record BucketObjectLock(@Nullable DefaultRetention rule) {
 
     private static BucketObjectLock parse(XmlElement root) {
         if (!root.text("ObjectLockEnabled").map(String::strip).equals(Optional.of("Enabled"))) {
-            throw malformed();
+            throw XmlReader.malformed();
         }
         return new BucketObjectLock(
                 root.child("Rule").map(BucketObjectLock::rule).orElse(null));
     }
 
     private static DefaultRetention rule(XmlElement rule) {
-        XmlElement retention = rule.child("DefaultRetention").orElseThrow(BucketObjectLock::malformed);
+        XmlElement retention = rule.requiredChild("DefaultRetention");
         RetentionMode mode = ObjectLockHeaders.mode(
                         retention.text("Mode").map(String::strip).orElse(""))
-                .orElseThrow(BucketObjectLock::malformed);
+                .orElseThrow(XmlReader::malformed);
         Optional<String> days = retention.text("Days");
         Optional<String> years = retention.text("Years");
         if (days.isPresent() == years.isPresent()) {
-            throw malformed();
+            throw XmlReader.malformed();
         }
         return new DefaultRetention(
                 mode,
@@ -80,7 +79,7 @@ public record BucketObjectLock(@Nullable DefaultRetention rule) {
             }
             return number;
         } catch (NumberFormatException _) {
-            throw malformed();
+            throw XmlReader.malformed();
         }
     }
 
@@ -96,27 +95,21 @@ public record BucketObjectLock(@Nullable DefaultRetention rule) {
 
     /** Returns the document that is stored and returned. */
     public String document() {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        XmlWriter xml = new XmlWriter(out);
-        xml.openRoot("ObjectLockConfiguration").element("ObjectLockEnabled", "Enabled");
-        if (rule != null) {
-            Period period = rule.period();
-            xml.open("Rule")
-                    .open("DefaultRetention")
-                    .element("Mode", rule.mode().name());
-            if (period.getYears() > 0) {
-                xml.element("Years", period.getYears());
-            } else {
-                xml.element("Days", period.getDays());
+        return XmlWriter.document(xml -> {
+            xml.openRoot("ObjectLockConfiguration").element("ObjectLockEnabled", "Enabled");
+            if (rule != null) {
+                Period period = rule.period();
+                xml.open("Rule")
+                        .open("DefaultRetention")
+                        .element("Mode", rule.mode().name());
+                if (period.getYears() > 0) {
+                    xml.element("Years", period.getYears());
+                } else {
+                    xml.element("Days", period.getDays());
+                }
+                xml.close().close();
             }
-            xml.close().close();
-        }
-        xml.close();
-        xml.finish();
-        return out.toString(StandardCharsets.UTF_8);
-    }
-
-    private static S3ErrorException malformed() {
-        return new S3ErrorException(S3ErrorCode.MALFORMED_XML);
+            xml.close();
+        });
     }
 }

@@ -1,17 +1,16 @@
 package dev.anvil.gateway.s3.lock;
 
+import static dev.anvil.s3.error.S3ErrorException.invalidArgument;
+
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.s3.error.S3ErrorCode;
-import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.gateway.s3.header.HttpDates;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.RequestHeaders;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
@@ -59,19 +58,19 @@ public final class ObjectLockHeaders {
             return Optional.empty();
         }
         if (mode == null || until == null) {
-            throw invalid(
+            throw invalidArgument(
+                    "x-amz-object-lock-retain-until-date and x-amz-object-lock-mode must both be supplied",
                     mode == null ? MODE : RETAIN_UNTIL,
-                    "",
-                    "x-amz-object-lock-retain-until-date and x-amz-object-lock-mode must both be supplied");
+                    "");
         }
         return Optional.of(new Retention(
-                mode(mode).orElseThrow(() -> invalid(MODE, mode, "Unknown wormMode directive.")),
+                mode(mode).orElseThrow(() -> invalidArgument("Unknown wormMode directive.", MODE, mode)),
                 requireFuture(
                         instant(until)
-                                .orElseThrow(() -> invalid(
+                                .orElseThrow(() -> invalidArgument(
+                                        "The retain until date must be provided in ISO 8601 format",
                                         RETAIN_UNTIL,
-                                        until,
-                                        "The retain until date must be provided in ISO 8601 format")),
+                                        until)),
                         // The retention of a replica may have ended.
                         ReplicaHeaders.areIn(headers) ? Instant.EPOCH : now)));
     }
@@ -84,16 +83,12 @@ public final class ObjectLockHeaders {
     }
 
     public static Optional<Instant> instant(String text) {
-        try {
-            return Optional.of(OffsetDateTime.parse(text.strip()).toInstant());
-        } catch (DateTimeException _) {
-            return Optional.empty();
-        }
+        return HttpDates.parseIso(text.strip());
     }
 
     public static Instant requireFuture(Instant until, Instant now) {
         if (!until.isAfter(now)) {
-            throw invalid(RETAIN_UNTIL, until.toString(), "The retain until date must be in the future!");
+            throw invalidArgument("The retain until date must be in the future!", RETAIN_UNTIL, until.toString());
         }
         return until;
     }
@@ -102,7 +97,7 @@ public final class ObjectLockHeaders {
         return switch (text) {
             case "ON" -> true;
             case "OFF" -> false;
-            default -> throw invalid(LEGAL_HOLD, text, "Legal Hold must be either of 'ON' or 'OFF'");
+            default -> throw invalidArgument("Legal Hold must be either of 'ON' or 'OFF'", LEGAL_HOLD, text);
         };
     }
 
@@ -121,11 +116,5 @@ public final class ObjectLockHeaders {
 
     public static @Nullable String onOrOff(@Nullable Boolean legalHold) {
         return legalHold == null ? null : legalHold ? "ON" : "OFF";
-    }
-
-    private static S3ErrorException invalid(String name, String value, String message) {
-        return new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, message)
-                .with("ArgumentName", name)
-                .with("ArgumentValue", value);
     }
 }

@@ -45,7 +45,7 @@ public record LoggingRule(BucketName target, String prefix, KeyFormat format) {
     }
 
     private static LoggingRule parse(XmlElement enabled) {
-        String target = enabled.text("TargetBucket").map(String::strip).orElseThrow(LoggingRule::malformed);
+        String target = enabled.requiredText("TargetBucket");
         if (!BucketName.isValid(target)) {
             throw new S3ErrorException(S3ErrorCode.INVALID_TARGET_BUCKET_FOR_LOGGING);
         }
@@ -79,12 +79,8 @@ public record LoggingRule(BucketName target, String prefix, KeyFormat format) {
                 .strip()) {
             case "EventTime" -> KeyFormat.PARTITIONED_BY_EVENT_TIME;
             case "DeliveryTime" -> KeyFormat.PARTITIONED_BY_DELIVERY_TIME;
-            default -> throw malformed();
+            default -> throw XmlReader.malformed();
         };
-    }
-
-    private static S3ErrorException malformed() {
-        return new S3ErrorException(S3ErrorCode.MALFORMED_XML);
     }
 
     public void writeTo(XmlWriter xml) {

@@ -23,6 +23,7 @@ import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.OriginalVersionParser;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
+import dev.anvil.gateway.s3.object.ObjectResponseHeaders;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -33,7 +34,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Completes a multipart upload. */
@@ -90,7 +90,7 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
                         context.appId(),
                         OriginalVersionParser.parseTime(context))));
         return ObjectEncryptionKeyResolver.addTo(S3Response.ok(), encryption, context.headers())
-                .header("x-amz-version-id", versionId(committed))
+                .header("x-amz-version-id", ObjectResponseHeaders.versionId(committed))
                 .xml(xml -> write(xml, request, committed));
     }
 
@@ -116,22 +116,13 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
         return new S3ErrorException(S3ErrorCode.INVALID_PART);
     }
 
-    private static @Nullable String versionId(CommittedVersion committed) {
-        return committed.versioned() && !committed.version().isNull()
-                ? committed.version().value()
-                : null;
-    }
-
     private static void write(XmlWriter xml, S3Request.OfObject request, CommittedVersion committed) {
         xml.openRoot("CompleteMultipartUploadResult")
                 .element("Location", request.context().origin().url())
                 .element("Bucket", request.bucket().name().value())
                 .element("Key", request.key().value())
                 .element("ETag", committed.etag().quoted());
-        ChecksumCodec.write(xml, committed.checksums());
-        if (!committed.checksums().isEmpty()) {
-            xml.element("ChecksumType", ChecksumCodec.type(committed.checksums().getFirst()));
-        }
+        ChecksumCodec.writeWithType(xml, committed.checksums());
         xml.close();
     }
 }

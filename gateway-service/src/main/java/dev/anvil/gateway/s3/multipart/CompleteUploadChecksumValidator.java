@@ -29,13 +29,9 @@ record CompleteUploadChecksumValidator(Upload upload) {
                 return OptionalLong.of(size);
             }
         } catch (NumberFormatException _) {
-            throw invalidSize();
+            // Refused like a negative number.
         }
-        throw invalidSize();
-    }
-
-    private static S3ErrorException invalidSize() {
-        return invalid("Value for x-amz-mp-object-size header is invalid.");
+        throw invalid("Value for x-amz-mp-object-size header is invalid.");
     }
 
     void check(RequestHeaders headers, List<CompletedPart> parts) {

@@ -37,7 +37,7 @@ record CompleteUploadDocument(@Nullable List<CompletedPart> parts) {
         private boolean invalidTag;
 
         void add(XmlElement element) {
-            String tag = EntityTagParser.unquote(element.text("ETag").orElseThrow(CompleteUploadDocument::malformed));
+            String tag = EntityTagParser.unquote(element.text("ETag").orElseThrow(XmlReader::malformed));
             List<Checksum> checksums = checksums(element);
             int number = number(element);
             if (number < lastNumber) {
@@ -72,24 +72,18 @@ record CompleteUploadDocument(@Nullable List<CompletedPart> parts) {
     }
 
     private static int number(XmlElement element) {
-        String text = element.text("PartNumber").map(String::strip).orElseThrow(CompleteUploadDocument::malformed);
+        String text = element.requiredText("PartNumber");
         try {
             int number = Integer.parseInt(text);
             if (number < 1) {
-                throw new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, "PartNumber must be >= 1")
-                        .with("ArgumentName", "PartNumber")
-                        .with("ArgumentValue", text);
+                throw S3ErrorException.invalidArgument("PartNumber must be >= 1", "PartNumber", text);
             }
             if (number <= UploadCatalogue.MAX_PARTS) {
                 return number;
             }
         } catch (NumberFormatException _) {
-            throw malformed();
+            throw XmlReader.malformed();
         }
         throw new S3ErrorException(S3ErrorCode.INVALID_PART).with("PartNumber", text);
-    }
-
-    private static S3ErrorException malformed() {
-        return new S3ErrorException(S3ErrorCode.MALFORMED_XML);
     }
 }

@@ -125,12 +125,7 @@ final class PartUploadOperations implements S3OperationProvider {
         CopySourceLookup.Source source = sources.find(request, CopySourceRangeParser.selection(context.headers()));
         ByteRange range =
                 CopySourceRangeParser.of(context.headers(), source.version().size());
-        if (range.length() > UploadHeaders.MAX_BYTES) {
-            throw new S3ErrorException(
-                    S3ErrorCode.INVALID_REQUEST,
-                    "The specified copy source is larger than the maximum allowable size for a copy source: "
-                            + UploadHeaders.MAX_BYTES);
-        }
+        UploadHeaders.requireCopyable(range.length());
         Optional<DataKey> sourceKey = keys.toCopy(context.headers(), source.version());
         Optional<NewObjectDataKey> targetKey = keys.forPart(context.headers(), upload);
         Algorithm algorithm = upload.checksumAlgorithm();

@@ -4,7 +4,6 @@ import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
-import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.RequestHeaders;
 import java.util.EnumMap;
@@ -30,10 +29,7 @@ record CopyDirectives(
         return switch (directive) {
             case "COPY" -> false;
             case "REPLACE" -> true;
-            default ->
-                throw new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, "Unknown " + property + " directive.")
-                        .with("ArgumentName", name)
-                        .with("ArgumentValue", directive);
+            default -> throw S3ErrorException.invalidArgument("Unknown " + property + " directive.", name, directive);
         };
     }
 

@@ -76,7 +76,7 @@ final class CopyObjectOperation implements S3OperationProvider {
         Preconditions conditions = WritePreconditionsParser.ofPut(context.headers());
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             CopySourceLookup.Source source = sources.find(request, null);
-            requireSize(source);
+            UploadHeaders.requireCopyable(source.version().size());
             if (!directives.replaceTags()) {
                 sources.requireCopyOfTags(request, source);
             }
@@ -139,15 +139,6 @@ final class CopyObjectOperation implements S3OperationProvider {
                                 copied.committed().checksums())));
     }
 
-    private static void requireSize(CopySourceLookup.Source source) {
-        if (source.version().size() > UploadHeaders.MAX_BYTES) {
-            throw new S3ErrorException(
-                    S3ErrorCode.INVALID_REQUEST,
-                    "The specified copy source is larger than the maximum allowable size for a copy source: "
-                            + UploadHeaders.MAX_BYTES);
-        }
-    }
-
     private static void requireChange(
             S3Request.OfObject request, CopySourceLookup.Source source, CopyDirectives directives) {
         Bucket sourceBucket = source.bucket();
@@ -168,10 +159,7 @@ final class CopyObjectOperation implements S3OperationProvider {
 
     private static void write(XmlWriter xml, Instant modified, ETag etag, List<StoredChecksum> checksums) {
         xml.openRoot("CopyObjectResult").element("LastModified", modified).element("ETag", etag.quoted());
-        ChecksumCodec.write(xml, checksums);
-        if (!checksums.isEmpty()) {
-            xml.element("ChecksumType", ChecksumCodec.type(checksums.getFirst()));
-        }
+        ChecksumCodec.writeWithType(xml, checksums);
         xml.close();
     }
 }

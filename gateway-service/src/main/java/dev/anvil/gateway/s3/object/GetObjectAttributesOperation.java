@@ -44,10 +44,8 @@ final class GetObjectAttributesOperation implements S3OperationProvider {
             return Arrays.stream(values())
                     .filter(attribute -> attribute.element.equals(name))
                     .findFirst()
-                    .orElseThrow(() -> new S3ErrorException(
-                                    S3ErrorCode.INVALID_ARGUMENT, "Invalid attribute name specified.")
-                            .with("ArgumentName", "x-amz-object-attributes")
-                            .with("ArgumentValue", name));
+                    .orElseThrow(() -> S3ErrorException.invalidArgument(
+                            "Invalid attribute name specified.", "x-amz-object-attributes", name));
         }
     }
 
@@ -111,8 +109,7 @@ final class GetObjectAttributesOperation implements S3OperationProvider {
         }
         if (attributes.contains(Attribute.CHECKSUM) && !version.checksums().isEmpty()) {
             xml.open("Checksum");
-            ChecksumCodec.write(xml, version.checksums());
-            xml.element("ChecksumType", ChecksumCodec.type(version.checksums().getFirst()));
+            ChecksumCodec.writeWithType(xml, version.checksums());
             xml.close();
         }
         if (attributes.contains(Attribute.OBJECT_PARTS) && version.isMultipart()) {

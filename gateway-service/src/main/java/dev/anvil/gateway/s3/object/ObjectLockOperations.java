@@ -100,9 +100,9 @@ final class ObjectLockOperations implements S3OperationProvider {
             return Optional.empty();
         }
         return Optional.of(new Retention(
-                mode.map(String::strip).flatMap(ObjectLockHeaders::mode).orElseThrow(ObjectLockOperations::malformed),
+                mode.map(String::strip).flatMap(ObjectLockHeaders::mode).orElseThrow(XmlReader::malformed),
                 ObjectLockHeaders.requireFuture(
-                        until.flatMap(ObjectLockHeaders::instant).orElseThrow(ObjectLockOperations::malformed), now)));
+                        until.flatMap(ObjectLockHeaders::instant).orElseThrow(XmlReader::malformed), now)));
     }
 
     private S3Response getLegalHold(S3Request.OfObject request) {
@@ -122,7 +122,7 @@ final class ObjectLockOperations implements S3OperationProvider {
         boolean on = switch (status) {
             case "ON" -> true;
             case "OFF" -> false;
-            default -> throw malformed();
+            default -> throw XmlReader.malformed();
         };
         BucketObjectLock.require(request.bucket());
         return change(request, new ObjectLockChange.LegalHoldChange(on));
@@ -145,9 +145,5 @@ final class ObjectLockOperations implements S3OperationProvider {
                 request.bucket(), bucket -> objects.changeObjectLock(bucket.id(), request.key(), requested, change));
         return S3Response.ok()
                 .header(ObjectResponseHeaders.VERSION_ID, ObjectResponseHeaders.versionId(request.bucket(), updated));
-    }
-
-    private static S3ErrorException malformed() {
-        return new S3ErrorException(S3ErrorCode.MALFORMED_XML);
     }
 }

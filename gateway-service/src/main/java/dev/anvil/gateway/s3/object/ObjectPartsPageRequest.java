@@ -11,7 +11,6 @@ import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
-import java.util.Locale;
 
 /** The page of parts that a request specifies. */
 record ObjectPartsPageRequest(int marker, int limit) {
@@ -34,14 +33,10 @@ record ObjectPartsPageRequest(int marker, int limit) {
                 return number;
             }
         } catch (NumberFormatException _) {
-            throw invalid(header, text);
+            // Refused like a number that is out of range.
         }
-        throw invalid(header, text);
-    }
-
-    private static S3ErrorException invalid(String header, String text) {
-        return new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT)
-                .with("ArgumentName", header.toLowerCase(Locale.ROOT))
+        throw new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT)
+                .with("ArgumentName", header)
                 .with("ArgumentValue", text);
     }
 
@@ -68,7 +63,7 @@ record ObjectPartsPageRequest(int marker, int limit) {
     }
 
     /** Parts may have checksums that the object does not have. */
-    private static boolean hasSameAlgorithm(ObjectVersion version, StoredChecksum stored) {
+    static boolean hasSameAlgorithm(ObjectVersion version, StoredChecksum stored) {
         return version.checksums().stream()
                 .anyMatch(ofObject ->
                         ofObject.checksum().algorithm() == stored.checksum().algorithm());

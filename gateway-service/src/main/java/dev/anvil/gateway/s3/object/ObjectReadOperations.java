@@ -21,7 +21,6 @@ import dev.anvil.gateway.s3.header.ReadPreconditions;
 import dev.anvil.gateway.s3.header.VersionParameter;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
-import dev.anvil.model.Checksum;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
@@ -129,16 +128,12 @@ final class ObjectReadOperations implements S3OperationProvider {
             boolean composite = version.checksums().stream().anyMatch(StoredChecksum::composite);
             return lookup.parts(bucket, version, selection.part() - 1, 1).parts().stream()
                     .flatMap(part -> part.checksums().stream())
-                    .filter(stored -> hasChecksumBy(version, stored.checksum().algorithm()))
+                    .filter(stored -> ObjectPartsPageRequest.hasSameAlgorithm(version, stored))
                     // A part's checksum is reported with the checksum type of the object.
                     .map(stored -> new StoredChecksum(stored.checksum(), composite, 0))
                     .toList();
         }
         return selection.range().length() == version.size() ? version.checksums() : List.of();
-    }
-
-    private static boolean hasChecksumBy(ObjectVersion version, Checksum.Algorithm algorithm) {
-        return version.checksums().stream().anyMatch(stored -> stored.checksum().algorithm() == algorithm);
     }
 
     private static boolean wantsChecksum(S3RequestContext context) {

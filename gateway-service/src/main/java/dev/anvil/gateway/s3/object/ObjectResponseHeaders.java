@@ -10,7 +10,7 @@ import dev.anvil.model.VersionId;
 import org.jspecify.annotations.Nullable;
 
 /** The response headers that describe objects. */
-final class ObjectResponseHeaders {
+public final class ObjectResponseHeaders {
     static final String VERSION_ID = "x-amz-version-id";
     static final String DELETE_MARKER = "x-amz-delete-marker";
 
@@ -21,7 +21,7 @@ final class ObjectResponseHeaders {
     }
 
     /** Null versions have no version id in responses, because "null" does not identify them permanently. */
-    static @Nullable String versionId(CommittedVersion committed) {
+    public static @Nullable String versionId(CommittedVersion committed) {
         return committed.versioned() && !committed.version().isNull()
                 ? committed.version().value()
                 : null;

@@ -20,13 +20,11 @@ import org.springframework.stereotype.Component;
 /** Serves GetBucketAcl and PutBucketAcl. */
 @Component
 final class BucketAclOperations implements S3OperationProvider {
-    private final BucketSettingUpdater settings;
-    private final UncachedBucketLookup buckets;
+    private final BucketSettingStore settings;
     private final RequestedAclResolver acls;
 
-    BucketAclOperations(BucketSettingUpdater settings, UncachedBucketLookup buckets, RequestedAclResolver acls) {
+    BucketAclOperations(BucketSettingStore settings, RequestedAclResolver acls) {
         this.settings = settings;
-        this.buckets = buckets;
         this.acls = acls;
     }
 
@@ -38,7 +36,7 @@ final class BucketAclOperations implements S3OperationProvider {
 
     /** If lists are disabled, the response grants full control to the bucket's owner. */
     private S3Response get(S3Request.OfBucket request) {
-        Bucket bucket = buckets.of(request);
+        Bucket bucket = settings.current(request);
         BucketAccessControl accessControl = BucketAccessControl.of(bucket);
         return AclXml.response(
                 accessControl.ignoresAcls() ? Acl.privateTo(BucketAccessControl.owner(bucket)) : accessControl.acl());

@@ -2,7 +2,6 @@ package dev.anvil.gateway.s3.settings;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
-import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.gateway.s3.S3Operation;
@@ -19,12 +18,10 @@ import org.springframework.stereotype.Component;
 /** Serves GetObjectLockConfiguration and PutObjectLockConfiguration. */
 @Component
 final class BucketLockOperations implements S3OperationProvider {
-    private final BucketSettingUpdater settings;
-    private final UncachedBucketLookup buckets;
+    private final BucketSettingStore settings;
 
-    BucketLockOperations(BucketSettingUpdater settings, UncachedBucketLookup buckets) {
+    BucketLockOperations(BucketSettingStore settings) {
         this.settings = settings;
-        this.buckets = buckets;
     }
 
     @Override
@@ -35,10 +32,8 @@ final class BucketLockOperations implements S3OperationProvider {
     }
 
     private S3Response get(S3Request.OfBucket request) {
-        Bucket bucket = buckets.of(request);
-        String document = bucket.setting(BucketSetting.OBJECT_LOCK)
-                .orElseThrow(() -> new S3ErrorException(S3ErrorCode.OBJECT_LOCK_CONFIGURATION_NOT_FOUND)
-                        .with("BucketName", bucket.name().value()));
+        String document =
+                settings.require(request, BucketSetting.OBJECT_LOCK, S3ErrorCode.OBJECT_LOCK_CONFIGURATION_NOT_FOUND);
         return S3Response.ok().header("Content-Type", "application/xml").text(document);
     }
 
@@ -49,7 +44,7 @@ final class BucketLockOperations implements S3OperationProvider {
             throw new S3ErrorException(S3ErrorCode.MISSING_REQUEST_BODY);
         }
         BucketObjectLock lock = BucketObjectLock.parse(document);
-        if (buckets.of(request).versioning() != Versioning.ENABLED) {
+        if (settings.current(request).versioning() != Versioning.ENABLED) {
             throw new S3ErrorException(
                     S3ErrorCode.INVALID_BUCKET_STATE,
                     "Versioning must be 'Enabled' on the bucket to apply a Object Lock configuration");

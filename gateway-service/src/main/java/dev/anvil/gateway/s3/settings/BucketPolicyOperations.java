@@ -21,12 +21,10 @@ import org.springframework.stereotype.Component;
 /** Serves GetBucketPolicy, PutBucketPolicy, DeleteBucketPolicy and GetBucketPolicyStatus. */
 @Component
 final class BucketPolicyOperations implements S3OperationProvider {
-    private final BucketSettingUpdater settings;
-    private final UncachedBucketLookup buckets;
+    private final BucketSettingStore settings;
 
-    BucketPolicyOperations(BucketSettingUpdater settings, UncachedBucketLookup buckets) {
+    BucketPolicyOperations(BucketSettingStore settings) {
         this.settings = settings;
-        this.buckets = buckets;
     }
 
     @Override
@@ -40,17 +38,14 @@ final class BucketPolicyOperations implements S3OperationProvider {
 
     /** Returns the policy exactly as it was set. */
     private S3Response get(S3Request.OfBucket request) {
-        String policy = buckets.of(request)
-                .setting(BucketSetting.POLICY)
-                .orElseThrow(() -> new S3ErrorException(S3ErrorCode.NO_SUCH_BUCKET_POLICY)
-                        .with("BucketName", request.bucket().name().value()));
+        String policy = settings.require(request, BucketSetting.POLICY, S3ErrorCode.NO_SUCH_BUCKET_POLICY);
         return S3Response.ok().header("Content-Type", "application/json").text(policy);
     }
 
     /** Checks the policy against the public access block. */
     private S3Response put(S3Request.OfBucket request) {
         String document = new String(settings.body(request), StandardCharsets.UTF_8);
-        Bucket bucket = buckets.of(request);
+        Bucket bucket = settings.current(request);
         Policy policy = parse(document, bucket);
         if (BucketAccessControl.of(bucket).publicAccessBlock().blockPublicPolicy() && policy.isPublic()) {
             throw new S3ErrorException(
@@ -77,7 +72,7 @@ final class BucketPolicyOperations implements S3OperationProvider {
 
     /** Returns whether the bucket is public by its policy or its access control list. */
     private S3Response getStatus(S3Request.OfBucket request) {
-        boolean isPublic = BucketAccessControl.of(buckets.of(request)).isPublic();
+        boolean isPublic = BucketAccessControl.of(settings.current(request)).isPublic();
         return S3Response.ok()
                 .xml(xml -> xml.openRoot("PolicyStatus")
                         .element("IsPublic", isPublic)

@@ -2,7 +2,6 @@ package dev.anvil.gateway.s3.settings;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
-import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
 import dev.anvil.gateway.s3.S3Operation;
@@ -11,7 +10,6 @@ import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.s3.error.S3ErrorCode;
-import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -33,12 +31,10 @@ final class BucketSettingOperations implements S3OperationProvider {
             BucketSettingValidator validator) {}
 
     private final List<Document> documents;
-    private final BucketSettingUpdater settings;
-    private final UncachedBucketLookup buckets;
+    private final BucketSettingStore settings;
 
-    BucketSettingOperations(BucketSettingUpdater settings, UncachedBucketLookup buckets, ObjectDataKeyFactory keys) {
+    BucketSettingOperations(BucketSettingStore settings, ObjectDataKeyFactory keys) {
         this.settings = settings;
-        this.buckets = buckets;
         this.documents = List.of(
                 new Document(
                         BucketSetting.TAGGING,
@@ -103,17 +99,14 @@ final class BucketSettingOperations implements S3OperationProvider {
 
     /** Returns the document as it was normalized when it was set. */
     private S3Response get(Document document, S3Request.OfBucket request) {
-        Bucket bucket = buckets.of(request);
-        String text = bucket.setting(document.setting())
-                .orElseThrow(() -> new S3ErrorException(document.missing())
-                        .with("BucketName", bucket.name().value()));
+        String text = settings.require(request, document.setting(), document.missing());
         return S3Response.ok().header("Content-Type", "application/xml").text(text);
     }
 
     private S3Response put(Document document, S3Request.OfBucket request) {
         BucketSettingValidator validator = document.validator();
         String normalized = validator.check(settings.body(request, validator.maxBytes()));
-        validator.checkFor(buckets.of(request), normalized);
+        validator.checkFor(settings.current(request), normalized);
         settings.put(request, document.setting(), normalized);
         return S3Response.ok();
     }

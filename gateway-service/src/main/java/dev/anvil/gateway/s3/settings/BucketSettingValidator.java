@@ -10,7 +10,7 @@ interface BucketSettingValidator {
 
     /** Returns the maximum length of the document. */
     default int maxBytes() {
-        return BucketSettingUpdater.MAX_DOCUMENT_BYTES;
+        return BucketSettingStore.MAX_DOCUMENT_BYTES;
     }
 
     /** Throws if the setting is not possible for this bucket. */

@@ -3,6 +3,7 @@ package dev.anvil.gateway.s3.settings;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.s3.header.TagCodec;
 import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +18,7 @@ public final class BucketTaggingXml {
     }
 
     static String document(List<Tag> tags) {
-        return BucketSettingXml.of(xml -> {
+        return XmlWriter.document(xml -> {
             xml.openRoot("Tagging");
             TagCodec.write(xml, tags);
             xml.close();

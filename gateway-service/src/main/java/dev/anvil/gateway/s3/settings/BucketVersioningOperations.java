@@ -19,12 +19,10 @@ import org.springframework.stereotype.Component;
 /** Serves GetBucketVersioning and PutBucketVersioning. */
 @Component
 final class BucketVersioningOperations implements S3OperationProvider {
-    private final BucketSettingUpdater settings;
-    private final UncachedBucketLookup buckets;
+    private final BucketSettingStore settings;
 
-    BucketVersioningOperations(BucketSettingUpdater settings, UncachedBucketLookup buckets) {
+    BucketVersioningOperations(BucketSettingStore settings) {
         this.settings = settings;
-        this.buckets = buckets;
     }
 
     @Override
@@ -36,7 +34,7 @@ final class BucketVersioningOperations implements S3OperationProvider {
 
     /** The status is absent if versioning was never enabled. */
     private S3Response get(S3Request.OfBucket request) {
-        Versioning versioning = buckets.of(request).versioning();
+        Versioning versioning = settings.current(request).versioning();
         return S3Response.ok()
                 .xml(xml -> xml.openRoot("VersioningConfiguration")
                         .optional("Status", versioning == Versioning.OFF ? null : versioning.document())
@@ -47,7 +45,7 @@ final class BucketVersioningOperations implements S3OperationProvider {
         Versioning versioning = XmlReader.parse(
                 settings.body(request), "VersioningConfiguration", BucketVersioningOperations::versioning);
         if (versioning == Versioning.SUSPENDED
-                && buckets.of(request).setting(BucketSetting.OBJECT_LOCK).isPresent()) {
+                && settings.current(request).setting(BucketSetting.OBJECT_LOCK).isPresent()) {
             throw new S3ErrorException(
                     S3ErrorCode.INVALID_BUCKET_STATE,
                     "An Object Lock configuration is present on this bucket, so the versioning state cannot be"

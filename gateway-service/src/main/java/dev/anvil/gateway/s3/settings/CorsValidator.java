@@ -26,7 +26,7 @@ final class CorsValidator implements BucketSettingValidator {
     private static String normalize(XmlElement root) {
         List<XmlElement> rules = BucketSettingXml.requiredChildren(root, "CORSRule", MAX_RULES);
         rules.forEach(CorsValidator::check);
-        return BucketSettingXml.of(xml -> {
+        return XmlWriter.document(xml -> {
             xml.openRoot("CORSConfiguration");
             rules.forEach(rule -> write(xml, rule));
             xml.close();
@@ -66,7 +66,7 @@ final class CorsValidator implements BucketSettingValidator {
 
     private static void requireNumber(String text) {
         if (!text.strip().matches("-?[0-9]{1,9}")) {
-            throw BucketSettingXml.malformed();
+            throw XmlReader.malformed();
         }
     }
 

@@ -22,9 +22,9 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class DisabledFeatureOperations implements S3OperationProvider {
-    private final BucketSettingUpdater settings;
+    private final BucketSettingStore settings;
 
-    DisabledFeatureOperations(BucketSettingUpdater settings) {
+    DisabledFeatureOperations(BucketSettingStore settings) {
         this.settings = settings;
     }
 

@@ -18,7 +18,7 @@ final class LifecycleValidator implements BucketSettingValidator {
 
     @Override
     public String check(byte[] document) {
-        return BucketSettingXml.of(xml -> {
+        return XmlWriter.document(xml -> {
             xml.openRoot("LifecycleConfiguration");
             LifecycleDocumentParser.parse(document, (rule, element) -> {
                 xml.open("Rule").element("ID", rule.id());

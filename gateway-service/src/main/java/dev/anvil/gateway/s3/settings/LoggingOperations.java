@@ -15,6 +15,7 @@ import dev.anvil.gateway.s3.logging.LogDeliveryPermission;
 import dev.anvil.gateway.s3.logging.LoggingRule;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -22,18 +23,12 @@ import org.springframework.stereotype.Component;
 /** Serves GetBucketLogging and PutBucketLogging. Only the bucket's own account can configure logging. */
 @Component
 final class LoggingOperations implements S3OperationProvider {
-    private final BucketSettingUpdater settings;
-    private final UncachedBucketLookup uncached;
+    private final BucketSettingStore settings;
     private final BucketLookup buckets;
     private final LogDeliveryPermission permission;
 
-    LoggingOperations(
-            BucketSettingUpdater settings,
-            UncachedBucketLookup uncached,
-            BucketLookup buckets,
-            LogDeliveryPermission permission) {
+    LoggingOperations(BucketSettingStore settings, BucketLookup buckets, LogDeliveryPermission permission) {
         this.settings = settings;
-        this.uncached = uncached;
         this.buckets = buckets;
         this.permission = permission;
     }
@@ -46,9 +41,9 @@ final class LoggingOperations implements S3OperationProvider {
     }
 
     private S3Response get(S3Request.OfBucket request) {
-        String document = uncached.of(request)
+        String document = settings.current(request)
                 .setting(BucketSetting.LOGGING)
-                .orElseGet(() -> BucketSettingXml.of(
+                .orElseGet(() -> XmlWriter.document(
                         xml -> xml.openRoot("BucketLoggingStatus").close()));
         return S3Response.ok().header("Content-Type", "application/xml").text(document);
     }
@@ -62,7 +57,7 @@ final class LoggingOperations implements S3OperationProvider {
             settings.remove(request, BucketSetting.LOGGING);
         } else {
             requirePermission(request.bucket(), rule.get());
-            settings.put(request, BucketSetting.LOGGING, BucketSettingXml.of(rule.get()::writeTo));
+            settings.put(request, BucketSetting.LOGGING, XmlWriter.document(rule.get()::writeTo));
         }
         return S3Response.ok();
     }

@@ -10,6 +10,7 @@ import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -18,13 +19,11 @@ import org.springframework.stereotype.Component;
 final class NotificationOperations implements S3OperationProvider {
     private static final NotificationRules NONE = new NotificationRules(List.of());
 
-    private final BucketSettingUpdater settings;
-    private final UncachedBucketLookup buckets;
+    private final BucketSettingStore settings;
     private final Webhooks webhooks;
 
-    NotificationOperations(BucketSettingUpdater settings, UncachedBucketLookup buckets, Webhooks webhooks) {
+    NotificationOperations(BucketSettingStore settings, Webhooks webhooks) {
         this.settings = settings;
-        this.buckets = buckets;
         this.webhooks = webhooks;
     }
 
@@ -36,9 +35,9 @@ final class NotificationOperations implements S3OperationProvider {
     }
 
     private S3Response get(S3Request.OfBucket request) {
-        String document = buckets.of(request)
+        String document = settings.current(request)
                 .setting(BucketSetting.NOTIFICATION)
-                .orElseGet(() -> BucketSettingXml.of(NONE::writeTo));
+                .orElseGet(() -> XmlWriter.document(NONE::writeTo));
         return S3Response.ok().header("Content-Type", "application/xml").text(document);
     }
 
@@ -48,7 +47,7 @@ final class NotificationOperations implements S3OperationProvider {
         if (rules.rules().isEmpty()) {
             settings.remove(request, BucketSetting.NOTIFICATION);
         } else {
-            settings.put(request, BucketSetting.NOTIFICATION, BucketSettingXml.of(rules::writeTo));
+            settings.put(request, BucketSetting.NOTIFICATION, XmlWriter.document(rules::writeTo));
         }
         return S3Response.ok();
     }

@@ -7,6 +7,7 @@ import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,7 +36,7 @@ final class OwnershipValidator implements BucketSettingValidator {
     }
 
     static String document(String ownership) {
-        return BucketSettingXml.of(xml -> xml.openRoot("OwnershipControls")
+        return XmlWriter.document(xml -> xml.openRoot("OwnershipControls")
                 .open("Rule")
                 .element("ObjectOwnership", ownership)
                 .close()

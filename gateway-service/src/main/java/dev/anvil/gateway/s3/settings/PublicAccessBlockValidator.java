@@ -2,6 +2,7 @@ package dev.anvil.gateway.s3.settings;
 
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
+import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 
 /** Validates the public access block. */
@@ -15,12 +16,12 @@ final class PublicAccessBlockValidator implements BucketSettingValidator {
     }
 
     private static String normalize(XmlElement root) {
-        return BucketSettingXml.of(xml -> {
+        return XmlWriter.document(xml -> {
             xml.openRoot("PublicAccessBlockConfiguration");
             for (String name : ELEMENTS) {
                 String text = root.text(name).map(String::strip).orElse("false");
                 if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
-                    throw BucketSettingXml.malformed();
+                    throw XmlReader.malformed();
                 }
                 xml.element(name, Boolean.parseBoolean(text));
             }

@@ -19,12 +19,10 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class RequestPaymentOperations implements S3OperationProvider {
-    private final BucketSettingUpdater settings;
-    private final UncachedBucketLookup buckets;
+    private final BucketSettingStore settings;
 
-    RequestPaymentOperations(BucketSettingUpdater settings, UncachedBucketLookup buckets) {
+    RequestPaymentOperations(BucketSettingStore settings) {
         this.settings = settings;
-        this.buckets = buckets;
     }
 
     @Override
@@ -36,7 +34,7 @@ final class RequestPaymentOperations implements S3OperationProvider {
 
     /** By default the bucket's owner pays. */
     private S3Response get(S3Request.OfBucket request) {
-        String payer = RequesterPaysGate.payerOf(buckets.of(request));
+        String payer = RequesterPaysGate.payerOf(settings.current(request));
         return S3Response.ok()
                 .xml(xml -> xml.openRoot("RequestPaymentConfiguration")
                         .element("Payer", payer)

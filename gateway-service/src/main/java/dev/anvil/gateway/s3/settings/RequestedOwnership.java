@@ -3,7 +3,6 @@ package dev.anvil.gateway.s3.settings;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.acl.ObjectOwnership;
 import dev.anvil.gateway.s3.S3RequestContext;
-import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.Map;
 import java.util.Optional;
@@ -20,9 +19,7 @@ public final class RequestedOwnership {
             return Map.of();
         }
         if (!OwnershipValidator.VALUES.contains(ownership)) {
-            throw new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, "Invalid " + HEADER + " header: " + ownership)
-                    .with("ArgumentName", HEADER)
-                    .with("ArgumentValue", ownership);
+            throw S3ErrorException.invalidArgument("Invalid " + HEADER + " header: " + ownership, HEADER, ownership);
         }
         return Map.of(BucketSetting.OWNERSHIP, OwnershipValidator.document(ownership));
     }

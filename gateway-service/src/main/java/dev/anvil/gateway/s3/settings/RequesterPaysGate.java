@@ -22,11 +22,8 @@ final class RequesterPaysGate implements AuthorizedRequestCheck {
 
     @Override
     public void check(S3Request request) {
-        switch (request) {
-            case S3Request.OfAccount _ -> {}
-            case S3Request.OfNewBucket _ -> {}
-            case S3Request.OfBucket bucketRequest -> check(bucketRequest.context(), bucketRequest.bucket());
-            case S3Request.OfObject objectRequest -> check(objectRequest.context(), objectRequest.bucket());
+        if (request instanceof S3Request.WithBucket target) {
+            check(request.context(), target.bucket());
         }
     }
 

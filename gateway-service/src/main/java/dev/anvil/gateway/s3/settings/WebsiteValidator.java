@@ -23,7 +23,7 @@ final class WebsiteValidator implements BucketSettingValidator {
 
     private static String normalize(XmlElement root) {
         Optional<XmlElement> redirect = root.child("RedirectAllRequestsTo");
-        return BucketSettingXml.of(xml -> {
+        return XmlWriter.document(xml -> {
             xml.openRoot("WebsiteConfiguration");
             if (redirect.isPresent()) {
                 redirectAll(xml, root, redirect.get());
@@ -40,14 +40,14 @@ final class WebsiteValidator implements BucketSettingValidator {
                 || root.child("RoutingRules").isPresent()) {
             throw invalid("RedirectAllRequestsTo cannot be provided in conjunction with other Routing Rules.");
         }
-        xml.open("RedirectAllRequestsTo").element("HostName", BucketSettingXml.required(redirect, "HostName"));
+        xml.open("RedirectAllRequestsTo").element("HostName", redirect.requiredText("HostName"));
         protocol(xml, redirect);
         xml.close();
     }
 
     private static void pages(XmlWriter xml, XmlElement root) {
-        XmlElement index = root.child("IndexDocument").orElseThrow(BucketSettingXml::malformed);
-        String suffix = BucketSettingXml.required(index, "Suffix");
+        XmlElement index = root.requiredChild("IndexDocument");
+        String suffix = index.requiredText("Suffix");
         if (suffix.isEmpty() || suffix.contains("/")) {
             throw new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, "The IndexDocument Suffix is not well formed");
         }
@@ -70,7 +70,7 @@ final class WebsiteValidator implements BucketSettingValidator {
     }
 
     private static String errorKey(XmlElement error) {
-        String key = BucketSettingXml.required(error, "Key");
+        String key = error.requiredText("Key");
         if (key.isEmpty()) {
             throw new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, "The ErrorDocument Key is not well formed");
         }
@@ -95,7 +95,7 @@ final class WebsiteValidator implements BucketSettingValidator {
                     .optional("KeyPrefixEquals", prefix.orElse(null))
                     .close();
         });
-        redirect(xml, rule.child("Redirect").orElseThrow(BucketSettingXml::malformed));
+        redirect(xml, rule.requiredChild("Redirect"));
         xml.close();
     }
 

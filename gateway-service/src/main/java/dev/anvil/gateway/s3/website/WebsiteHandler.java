@@ -70,10 +70,8 @@ public final class WebsiteHandler {
 
     /** Objects can contain a URL to which a website redirects. */
     private static S3Response page(S3Response object) {
-        return object.headers().stream()
-                .filter(header -> header.name().equals("x-amz-website-redirect-location"))
-                .findFirst()
-                .map(header -> S3Response.status(301).header("Location", header.value()))
+        return object.firstHeader("x-amz-website-redirect-location")
+                .map(location -> S3Response.status(301).header("Location", location))
                 .orElse(object);
     }
 
@@ -97,7 +95,7 @@ public final class WebsiteHandler {
             try {
                 S3Response document = read(
                         context, bucket, keyOf(bucket, website.errorDocument().get()));
-                return new S3Response(status, document.headers(), document.body())
+                return document.withStatus(status)
                         .header(WebsiteErrorPage.CODE_HEADER, error.code().code());
             } catch (S3ErrorException _) {
                 // The error of the page is more useful than that of the error document.

@@ -13,6 +13,7 @@ import io.grpc.Status;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -243,10 +244,6 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     }
 
     private ClientCall<OutgoingFrame, WriteAnswer> call() {
-        ClientCall<OutgoingFrame, WriteAnswer> started = call;
-        if (started == null) {
-            throw new IllegalStateException("the stream was not started");
-        }
-        return started;
+        return Objects.requireNonNull(call, "the stream was not started");
     }
 }

@@ -46,8 +46,8 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
         this.addresses = addresses;
         this.catalogue = catalogue;
         this.writeTimeout = settings.writeTimeout();
-        this.remoteMethods = new DriveMethodDescriptors(buffers, false);
-        this.localMethods = new DriveMethodDescriptors(buffers, true);
+        this.remoteMethods = DriveMethodDescriptors.of(buffers, false);
+        this.localMethods = DriveMethodDescriptors.of(buffers, true);
     }
 
     @Override

@@ -6,6 +6,8 @@ import dev.anvil.model.DriveId;
 import dev.anvil.storage.v1.Failed;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.util.Arrays;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the failure codes of storage nodes. */
@@ -17,7 +19,9 @@ final class GrpcShardExceptionFactory {
     private GrpcShardExceptionFactory() {}
 
     static ShardException of(DriveId drive, Failed failed) {
-        return new ShardException(of(failed.getFailure()), "drive " + drive + ": " + failed.getMessage());
+        // A newer node may report a failure that this release does not know.
+        ShardFailure failure = named(failed.getFailure().name()).orElse(ShardFailure.UNREACHABLE);
+        return new ShardException(failure, "drive " + drive + ": " + failed.getMessage());
     }
 
     static ShardException of(DriveId drive, Status status, @Nullable Metadata trailers) {
@@ -27,36 +31,20 @@ final class GrpcShardExceptionFactory {
                 "drive " + drive + ": " + status.getCode() + (description == null ? "" : ", " + description));
     }
 
-    private static ShardFailure of(dev.anvil.storage.v1.ShardFailure failure) {
-        return switch (failure) {
-            case SHARD_FAILURE_DRIVE_UNKNOWN -> ShardFailure.DRIVE_UNKNOWN;
-            case SHARD_FAILURE_DRIVE_FAILED -> ShardFailure.DRIVE_FAILED;
-            case SHARD_FAILURE_DRIVE_FULL -> ShardFailure.DRIVE_FULL;
-            case SHARD_FAILURE_DRIVE_BUSY -> ShardFailure.DRIVE_BUSY;
-            case SHARD_FAILURE_SHARD_UNKNOWN -> ShardFailure.SHARD_UNKNOWN;
-            case SHARD_FAILURE_CORRUPT -> ShardFailure.CORRUPT;
-            case SHARD_FAILURE_OUT_OF_ORDER -> ShardFailure.OUT_OF_ORDER;
-            case SHARD_FAILURE_EXPIRED -> ShardFailure.EXPIRED;
-            case SHARD_FAILURE_DRIVE_FOREIGN -> ShardFailure.DRIVE_FOREIGN;
-            // An unknown failure of a newer version is no reason to consider the shard lost.
-            case SHARD_FAILURE_UNSPECIFIED, UNRECOGNIZED -> ShardFailure.UNREACHABLE;
-        };
+    private static Optional<ShardFailure> named(String reason) {
+        return Arrays.stream(ShardFailure.values())
+                .filter(failure -> reason.equals(failure.name()) || reason.equals(PREFIX + failure.name()))
+                .findFirst();
     }
 
     private static ShardFailure failure(Status status, @Nullable String reason) {
-        if (reason != null) {
-            String name = reason.startsWith(PREFIX) ? reason.substring(PREFIX.length()) : reason;
-            for (ShardFailure failure : ShardFailure.values()) {
-                if (failure.name().equals(name)) {
-                    return failure;
-                }
-            }
-        }
-        return switch (status.getCode()) {
-            case NOT_FOUND -> ShardFailure.SHARD_UNKNOWN;
-            case DATA_LOSS -> ShardFailure.CORRUPT;
-            case RESOURCE_EXHAUSTED -> ShardFailure.DRIVE_BUSY;
-            default -> ShardFailure.UNREACHABLE;
-        };
+        return Optional.ofNullable(reason)
+                .flatMap(GrpcShardExceptionFactory::named)
+                .orElseGet(() -> switch (status.getCode()) {
+                    case NOT_FOUND -> ShardFailure.SHARD_UNKNOWN;
+                    case DATA_LOSS -> ShardFailure.CORRUPT;
+                    case RESOURCE_EXHAUSTED -> ShardFailure.DRIVE_BUSY;
+                    default -> ShardFailure.UNREACHABLE;
+                });
     }
 }

@@ -12,6 +12,7 @@ import dev.anvil.storage.v1.ReadShardRequest;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -127,10 +128,6 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingUnit> implements S
     }
 
     private ClientCall<ReadShardRequest, IncomingUnit> call() {
-        ClientCall<ReadShardRequest, IncomingUnit> started = call;
-        if (started == null) {
-            throw new IllegalStateException("the read was not started");
-        }
-        return started;
+        return Objects.requireNonNull(call, "the read was not started");
     }
 }

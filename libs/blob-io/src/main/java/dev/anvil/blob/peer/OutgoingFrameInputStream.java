@@ -1,5 +1,6 @@
 package dev.anvil.blob.peer;
 
+import dev.anvil.model.io.BulkInputStream;
 import dev.anvil.runtime.message.VerificationAwareMessageStream;
 import io.grpc.Detachable;
 import io.grpc.Drainable;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A message in three pieces. gRPC knows its length and writes it directly to the socket's buffer; within the process
  * the receiver reads the pieces in place.
  */
-final class OutgoingFrameInputStream extends InputStream
+final class OutgoingFrameInputStream extends BulkInputStream
         implements Drainable, KnownLength, HasByteBuffer, Detachable, VerificationAwareMessageStream {
     private final byte[][] pieces;
     private final int[] offsets;
@@ -55,12 +56,6 @@ final class OutgoingFrameInputStream extends InputStream
             drained += count;
         }
         return drained;
-    }
-
-    @Override
-    public int read() {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

@@ -225,7 +225,7 @@ public final class LifecycleDocumentParser {
     }
 
     private static String required(XmlElement parent, String name) {
-        return parent.text(name).map(String::strip).orElseThrow(XmlReader::malformed);
+        return parent.requiredText(name);
     }
 
     private static void require(boolean wellFormed) {

@@ -105,8 +105,13 @@ public final class CatalogueCallExecutor {
 
     /** Executes an idempotent call, with repetitions, and returns empty if the catalogue does not have the item. */
     public static <T> Optional<T> find(Supplier<T> call) {
+        return emptyIfNotFound(() -> callWithRetries(call));
+    }
+
+    /** For calls that throw a {@link ServiceFailure}. */
+    public static <T> Optional<T> emptyIfNotFound(Supplier<T> call) {
         try {
-            return Optional.of(callWithRetries(call));
+            return Optional.of(call.get());
         } catch (ServiceFailure e) {
             if (e.kind() == ServiceFailure.Kind.NOT_FOUND) {
                 return Optional.empty();

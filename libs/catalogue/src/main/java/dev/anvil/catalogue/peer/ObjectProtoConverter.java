@@ -33,7 +33,7 @@ import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectBlobOffsets;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
-import dev.anvil.runtime.failure.peer.ErrorReasonCodec;
+import dev.anvil.runtime.failure.RefusalReason;
 import java.time.Instant;
 
 /** Converts object versions and the operations on them. */
@@ -222,7 +222,7 @@ public final class ObjectProtoConverter {
                 message.setDeleted(message(deleted)).build();
             case DeletionRefused refused ->
                 message.setRefused(Refusal.newBuilder()
-                                .setReason(ErrorReasonCodec.of(refused.refusal()))
+                                .setReasonName(refused.refusal().name())
                                 .setMessage(refused.message()))
                         .build();
         };
@@ -233,7 +233,7 @@ public final class ObjectProtoConverter {
             case DELETED -> deleted(message.getDeleted());
             case REFUSED ->
                 new DeletionRefused(
-                        ErrorReasonCodec.toRefusal(message.getRefused().getReason()),
+                        RefusalReason.named(message.getRefused().getReasonName()),
                         message.getRefused().getMessage());
             case RESULT_NOT_SET -> throw new IllegalArgumentException("a deletion without a result");
         };

@@ -2,6 +2,7 @@ package dev.anvil.libp2p.gossip;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counters of {@link GossipMetric}s since the start. */
@@ -15,11 +16,7 @@ public final class GossipCounts {
     }
 
     private LongAdder counter(GossipMetric metric) {
-        LongAdder counter = counts.get(metric);
-        if (counter == null) {
-            throw new IllegalStateException("No counter for " + metric);
-        }
-        return counter;
+        return Objects.requireNonNull(counts.get(metric), "a metric has no counter");
     }
 
     void count(GossipMetric metric) {

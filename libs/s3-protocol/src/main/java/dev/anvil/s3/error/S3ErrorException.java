@@ -26,6 +26,15 @@ public final class S3ErrorException extends RuntimeException {
         this.code = code;
     }
 
+    /** Refuses a header, parameter or field, which the error document names. */
+    public static S3ErrorException invalidArgument(String message, String name) {
+        return new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, message).with("ArgumentName", name);
+    }
+
+    public static S3ErrorException invalidArgument(String message, String name, String value) {
+        return invalidArgument(message, name).with("ArgumentValue", value);
+    }
+
     /** Adds an element to the error document, such as {@code <BucketName>}. */
     public S3ErrorException with(String element, String value) {
         details.put(element, value);

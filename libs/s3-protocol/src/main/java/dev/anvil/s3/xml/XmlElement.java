@@ -103,6 +103,15 @@ public final class XmlElement {
         return child(childName).map(XmlElement::text);
     }
 
+    /** Returns the text of a child that the schema requires, without surrounding spaces. */
+    public String requiredText(String childName) {
+        return requiredChild(childName).text().strip();
+    }
+
+    public XmlElement requiredChild(String childName) {
+        return child(childName).orElseThrow(XmlReader::malformed);
+    }
+
     public String text() {
         textRead = true;
         return text.toString();

@@ -1,5 +1,6 @@
 package dev.anvil.s3.xml;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,15 @@ public final class XmlWriter {
     public XmlWriter(OutputStream out) {
         this.out = out;
         buffer.append("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
+    }
+
+    /** Returns a small document as text. */
+    public static String document(Consumer<XmlWriter> content) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        XmlWriter xml = new XmlWriter(out);
+        content.accept(xml);
+        xml.finish();
+        return out.toString(StandardCharsets.UTF_8);
     }
 
     /** Opens the root element in S3's namespace. */

@@ -1,17 +1,13 @@
 package dev.anvil.runtime.credential;
 
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.Context;
 import io.grpc.Contexts;
-import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.stub.MetadataUtils;
 
 /**
  * The user on whose behalf a service calls another one, for the audit log. The name is trusted, because only holders of
@@ -40,20 +36,9 @@ public final class AuditActorContext {
     /** Returns an interceptor that adds the actor to every call. */
     public static ClientInterceptor clientInterceptor(String actor) {
         String ascii = actor.replaceAll("[^\\x20-\\x7e]", "?");
-        String name = ascii.length() <= MAX_CHARACTERS ? ascii : ascii.substring(0, MAX_CHARACTERS);
-        return new ClientInterceptor() {
-            @Override
-            public <ReqT, RespT> ClientCall<ReqT, RespT> interceptCall(
-                    MethodDescriptor<ReqT, RespT> method, CallOptions options, Channel next) {
-                return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
-                    @Override
-                    public void start(Listener<RespT> listener, Metadata headers) {
-                        headers.put(HEADER, name);
-                        super.start(listener, headers);
-                    }
-                };
-            }
-        };
+        Metadata headers = new Metadata();
+        headers.put(HEADER, ascii.length() <= MAX_CHARACTERS ? ascii : ascii.substring(0, MAX_CHARACTERS));
+        return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
     /** Returns an interceptor that reads the actor of every call. */

@@ -1,12 +1,15 @@
 package dev.anvil.runtime.membership;
 
 import dev.anvil.model.DriveId;
+import dev.anvil.model.NodeId;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An immutable view of the cluster. Finding the node of a drive is one hash look-up.
@@ -59,6 +62,20 @@ public record ClusterView(
 
     public List<NodeView> nodes(NodeRole role) {
         return nodes.stream().filter(node -> node.role() == role).toList();
+    }
+
+    /** Returns the nodes with this role that are up. */
+    public Stream<NodeView> up(NodeRole role) {
+        return nodes.stream().filter(node -> node.role() == role && node.state() == NodeState.UP);
+    }
+
+    /** Work that is needed only once in a region is done by the worker with the lowest id. */
+    public boolean isFirstWorker(NodeId worker) {
+        return up(NodeRole.GC_WORKER)
+                .map(NodeView::id)
+                .min(Comparator.comparing(NodeId::toString))
+                .filter(worker::equals)
+                .isPresent();
     }
 
     private static NodeView healthier(NodeView first, NodeView second) {

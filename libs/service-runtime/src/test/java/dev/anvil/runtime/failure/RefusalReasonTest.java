@@ -2,23 +2,12 @@ package dev.anvil.runtime.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.metadata.v1.ErrorReason;
-import dev.anvil.runtime.failure.peer.ErrorReasonCodec;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class RefusalReasonTest {
-    @ParameterizedTest
-    @EnumSource(
-            value = ErrorReason.class,
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"UNRECOGNIZED", "ERROR_REASON_UNSPECIFIED"})
-    void everyReasonOfTheContractIsARefusal(ErrorReason reason) {
-        assertThat(ErrorReasonCodec.toRefusal(reason)).isNotEqualTo(RefusalReason.OTHER);
-        assertThat(ErrorReasonCodec.of(ErrorReasonCodec.toRefusal(reason))).isEqualTo(reason);
-    }
 
     @ParameterizedTest
     @EnumSource(

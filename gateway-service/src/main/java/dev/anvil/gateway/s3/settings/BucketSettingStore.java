@@ -4,22 +4,27 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
+import dev.anvil.gateway.s3.BucketLookup;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Stores settings in the catalogue and invalidates this gateway's cache. */
+/** Reads settings, stores them in the catalogue and invalidates this gateway's cache. */
 @Component
-final class BucketSettingUpdater {
+final class BucketSettingStore {
     /** Sufficient for the largest setting, a website configuration; lifecycles have their own limit. */
     static final int MAX_DOCUMENT_BYTES = 128 * 1024;
 
     private final BucketCatalogue buckets;
+    private final BucketLookup lookup;
     private final CatalogueChangeListeners listeners;
 
-    BucketSettingUpdater(BucketCatalogue buckets, CatalogueChangeListeners listeners) {
+    BucketSettingStore(BucketCatalogue buckets, BucketLookup lookup, CatalogueChangeListeners listeners) {
         this.buckets = buckets;
+        this.lookup = lookup;
         this.listeners = listeners;
     }
 
@@ -52,5 +57,24 @@ final class BucketSettingUpdater {
         } finally {
             listeners.bucketChanged(bucket.name());
         }
+    }
+
+    /** Looks up the bucket without the cache, because the setting may have just been changed through another gateway. */
+    Bucket current(S3Request.OfBucket request) {
+        if (request.bucket().id().at() != null) {
+            return request.bucket();
+        }
+        return lookup.findUncached(request.bucket().name())
+                .filter(found -> found.isOwnedBy(request.bucket().tenant()))
+                .orElseThrow(() -> new S3ErrorException(S3ErrorCode.NO_SUCH_BUCKET)
+                        .with("BucketName", request.bucket().name().value()));
+    }
+
+    /** Returns the stored document of a setting, or fails with this code if the bucket has none. */
+    String require(S3Request.OfBucket request, BucketSetting setting, S3ErrorCode missing) {
+        return current(request)
+                .setting(setting)
+                .orElseThrow(() -> new S3ErrorException(missing)
+                        .with("BucketName", request.bucket().name().value()));
     }
 }

@@ -1,0 +1,14 @@
+package dev.anvil.metadata.database;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.springframework.stereotype.Component;
+
+/** A component that exists only if the URL of the global database is set. */
+@Component
+@ConditionalOnGlobalDatabase
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface GlobalComponent {}
