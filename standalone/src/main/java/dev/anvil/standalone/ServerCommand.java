@@ -1,7 +1,8 @@
 package dev.anvil.standalone;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.setting.MinioVariables;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;
@@ -70,13 +71,12 @@ final class ServerCommand implements Callable<Integer> {
 
     private Path folder(Map<String, String> environment) {
         String folder = folders.isEmpty() ? environment.getOrDefault("MINIO_VOLUMES", "") : String.join(" ", folders);
-        if (folder.matches(".*([\\s{]|://).*")) {
-            throw new InvalidSettingException(
-                    "DIR",
-                    "'" + folder + "'",
-                    "give one folder, and mount a disk at each of DIR/drives/drive-1, drive-2 and so on. A cluster"
-                            + " needs `anvil up`");
-        }
+        throwIf(
+                folder.matches(".*([\\s{]|://).*"),
+                "DIR",
+                folder,
+                "give one folder, and mount a disk at each of DIR/drives/drive-1, drive-2 and so on. A cluster"
+                        + " needs `anvil up`");
         return folder.isEmpty() ? DataFolder.defaultPath(environment) : Path.of(folder);
     }
 

@@ -20,11 +20,7 @@ record BucketConditionKeys(BucketId id, BucketAccessControl bucket, ConditionCon
         }
         for (String prefix : TAG_PREFIXES) {
             if (name.startsWith(prefix)) {
-                String tagKey = key.substring(prefix.length());
-                return bucket.tags().stream()
-                        .filter(tag -> tag.key().equals(tagKey))
-                        .map(Tag::value)
-                        .toList();
+                return Tag.valuesOf(bucket.tags(), key.substring(prefix.length()));
             }
         }
         return delegate.of(key);

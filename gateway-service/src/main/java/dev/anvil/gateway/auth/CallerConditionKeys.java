@@ -20,7 +20,7 @@ public record CallerConditionKeys(Caller caller) implements ConditionContext {
             return name.equals("aws:principaltype") ? List.of("Anonymous") : List.of();
         }
         if (name.startsWith(PRINCIPAL_TAG_PREFIX)) {
-            return valuesOf(app.tags(), key.substring(PRINCIPAL_TAG_PREFIX.length()));
+            return Tag.valuesOf(app.tags(), key.substring(PRINCIPAL_TAG_PREFIX.length()));
         }
         return switch (name) {
             case "aws:principaltype" -> List.of(app.root() ? "Account" : isRole(app) ? "AssumedRole" : "User");
@@ -51,7 +51,7 @@ public record CallerConditionKeys(Caller caller) implements ConditionContext {
             return List.of();
         }
         if (!key.regionMatches(true, 0, CLAIM_PREFIX, 0, CLAIM_PREFIX.length())) {
-            return valuesOf(session.claims(), key);
+            return Tag.valuesOf(session.claims(), key);
         }
         String claim = key.substring(CLAIM_PREFIX.length() - 1);
         return session.claims().stream()
@@ -71,13 +71,6 @@ public record CallerConditionKeys(Caller caller) implements ConditionContext {
         arns.add(isRole(app) ? "arn:aws:iam::" + app.tenant().accountId() + suffix : app.arn());
         arns.add("arn:aws:iam::" + app.tenant().name() + suffix);
         return arns;
-    }
-
-    private static List<String> valuesOf(List<Tag> tags, String key) {
-        return tags.stream()
-                .filter(tag -> tag.key().equals(key))
-                .map(Tag::value)
-                .toList();
     }
 
     private static List<String> nonEmpty(String value) {

@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.SequencedMap;
@@ -117,15 +118,11 @@ final class AwsChunkedStream extends BulkInputStream {
         if (hex.isEmpty() || hex.length() > MAX_SIZE_DIGITS) {
             throw malformed();
         }
-        long size = 0;
-        for (int i = 0; i < hex.length(); i++) {
-            int digit = Character.digit(hex.charAt(i), 16);
-            if (digit < 0) {
-                throw malformed();
-            }
-            size = size << 4 | digit;
+        try {
+            return HexFormat.fromHexDigitsToLong(hex);
+        } catch (NumberFormatException _) {
+            throw malformed();
         }
-        return size;
     }
 
     /** Ignores empty lines, because clients put them in different places. The trailing headers end the body. */

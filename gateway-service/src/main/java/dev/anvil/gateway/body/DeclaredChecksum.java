@@ -24,7 +24,7 @@ record DeclaredChecksum(
     private static final String PREFIX = "x-amz-checksum-";
     private static final String ALGORITHM_HEADER = "x-amz-sdk-checksum-algorithm";
     private static final Map<String, Checksum.Algorithm> BY_HEADER = Arrays.stream(Checksum.Algorithm.values())
-            .collect(Collectors.toUnmodifiableMap(DeclaredChecksum::headerName, algorithm -> algorithm));
+            .collect(Collectors.toUnmodifiableMap(Checksum.Algorithm::headerName, algorithm -> algorithm));
     /** Headers with the same prefix that contain no checksum. */
     private static final Set<String> NON_CHECKSUM_HEADERS =
             Set.of(PREFIX + "algorithm", PREFIX + "type", PREFIX + "mode");
@@ -77,15 +77,11 @@ record DeclaredChecksum(
         return trailers.keySet().stream().anyMatch(name -> name.startsWith(PREFIX));
     }
 
-    static String headerName(Checksum.Algorithm algorithm) {
-        return PREFIX + algorithm.name().toLowerCase(Locale.ROOT);
-    }
-
     static Checksum parse(Checksum.Algorithm algorithm, String base64) {
         byte[] bytes = DeclaredDigests.base64(base64.strip());
         if (bytes.length != algorithm.length()) {
             throw new S3ErrorException(
-                    S3ErrorCode.BAD_DIGEST, "Value for " + headerName(algorithm) + " header is invalid.");
+                    S3ErrorCode.BAD_DIGEST, "Value for " + algorithm.headerName() + " header is invalid.");
         }
         return new Checksum(algorithm, bytes);
     }

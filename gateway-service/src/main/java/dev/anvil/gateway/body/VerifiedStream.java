@@ -7,7 +7,11 @@ import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.signature.PayloadVerification;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -61,8 +65,8 @@ final class VerifiedStream extends BodyStream {
     public BodyDigests digests() {
         try {
             // The declared values also cover bytes that the handler has not read.
-            while (result == null) {
-                skipToEnd();
+            if (result == null) {
+                transferTo(OutputStream.nullOutputStream());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -78,13 +82,6 @@ final class VerifiedStream extends BodyStream {
 
     boolean isAtEnd() {
         return result != null;
-    }
-
-    private void skipToEnd() throws IOException {
-        byte[] rest = new byte[8 * 1024];
-        while (read(rest, 0, rest.length) >= 0) {
-            // Reading counts and digests the bytes.
-        }
     }
 
     private BodyDigests finish() throws IOException {
@@ -113,25 +110,20 @@ final class VerifiedStream extends BodyStream {
     }
 
     private void verifyWholeHash() {
-        if (declared.verification() instanceof PayloadVerification.WholeHash wholeHash) {
-            DigestErrors.check(
-                    wholeHash.bytes(),
-                    digests.sha256(),
-                    (expected, computed) -> new S3ErrorException(S3ErrorCode.X_AMZ_CONTENT_SHA256_MISMATCH)
-                            .with("ClientComputedContentSHA256", DigestErrors.hex(expected))
-                            .with("S3ComputedContentSHA256", DigestErrors.hex(computed)));
+        if (declared.verification() instanceof PayloadVerification.WholeHash hash
+                && !MessageDigest.isEqual(hash.bytes(), digests.sha256())) {
+            throw new S3ErrorException(S3ErrorCode.X_AMZ_CONTENT_SHA256_MISMATCH)
+                    .with("ClientComputedContentSHA256", HexFormat.of().formatHex(hash.bytes()))
+                    .with("S3ComputedContentSHA256", HexFormat.of().formatHex(digests.sha256()));
         }
     }
 
     private void verifyMd5() {
         byte[] md5 = declared.md5();
-        if (md5 != null) {
-            DigestErrors.check(
-                    md5,
-                    digests.md5(),
-                    (expected, computed) -> new S3ErrorException(S3ErrorCode.BAD_DIGEST)
-                            .with("ExpectedDigest", DigestErrors.hex(expected))
-                            .with("CalculatedDigest", DigestErrors.base64(computed)));
+        if (md5 != null && !MessageDigest.isEqual(md5, digests.md5())) {
+            throw new S3ErrorException(S3ErrorCode.BAD_DIGEST)
+                    .with("ExpectedDigest", HexFormat.of().formatHex(md5))
+                    .with("CalculatedDigest", Base64.getEncoder().encodeToString(digests.md5()));
         }
     }
 
@@ -154,7 +146,7 @@ final class VerifiedStream extends BodyStream {
     }
 
     private Checksum trailingValue(DeclaredChecksum declaredChecksum) {
-        String name = DeclaredChecksum.headerName(declaredChecksum.algorithm());
+        String name = declaredChecksum.algorithm().headerName();
         String value = chunked == null ? null : chunked.trailers().get(name);
         if (value == null) {
             throw new S3ErrorException(S3ErrorCode.MALFORMED_TRAILER);

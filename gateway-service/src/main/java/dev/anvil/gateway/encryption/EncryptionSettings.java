@@ -1,5 +1,7 @@
 package dev.anvil.gateway.encryption;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.catalogue.attribute.KmsKeyReference;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.ArrayList;
@@ -54,11 +56,7 @@ record EncryptionSettings(
         if (!installationKey.isBlank()) {
             keys.add(key("ANVIL_SECRET_ENCRYPTION_KEY", installationKey.strip()));
         }
-        for (String former : formerKeys.split(",", -1)) {
-            if (!former.isBlank()) {
-                keys.add(key("ANVIL_SECRET_DECRYPTION_KEYS", former.strip()));
-            }
-        }
+        split(formerKeys).forEach(former -> keys.add(key("ANVIL_SECRET_DECRYPTION_KEYS", former)));
         return new InstallationKeys(keys);
     }
 
@@ -70,13 +68,12 @@ record EncryptionSettings(
     }
 
     private static void checkName(String variable, String name) {
-        if (!KmsKeyReference.isName(name)) {
-            throw new InvalidSettingException(
-                    variable,
-                    "'" + name + "'",
-                    "a key name has 1 to 256 characters: letters, digits and : / _ . = @ + -; separate several names by"
-                            + " commas");
-        }
+        throwIf(
+                !KmsKeyReference.isName(name),
+                variable,
+                name,
+                "a key name has 1 to 256 characters: letters, digits and : / _ . = @ + -; separate several names by"
+                        + " commas");
     }
 
     private static byte[] key(String variable, String digits) {

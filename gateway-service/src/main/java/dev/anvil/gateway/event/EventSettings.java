@@ -1,8 +1,10 @@
 package dev.anvil.gateway.event;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.setting.UrlValidator;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,30 +32,20 @@ record EventSettings(
             @DefaultValue("") String url,
             @DefaultValue("") String token) {
         Webhook {
-            if (!name.matches("[A-Za-z0-9_-]{1,64}")) {
-                throw new InvalidSettingException(
-                        "ANVIL_EVENTS_WEBHOOKS_n_NAME",
-                        "'" + name + "'",
-                        "give a name of letters, digits, '-' and '_'");
-            }
-            if (!isHttpUrl(url)) {
-                throw new InvalidSettingException(
-                        "ANVIL_EVENTS_WEBHOOKS_n_URL",
-                        "'" + url + "'",
-                        "give a URL such as https://example.com/events");
-            }
+            throwIf(
+                    !name.matches("[A-Za-z0-9_-]{1,64}"),
+                    "ANVIL_EVENTS_WEBHOOKS_n_NAME",
+                    name,
+                    "give a name of letters, digits, '-' and '_'");
+            throwIf(
+                    !UrlValidator.isValid(url, "http", "https"),
+                    "ANVIL_EVENTS_WEBHOOKS_n_URL",
+                    url,
+                    "give a URL such as https://example.com/events");
             // The HTTP client would refuse every request, with the token in its message.
             if (!token.chars().allMatch(character -> character >= ' ' && character <= '~')) {
                 throw new InvalidSettingException(
                         "ANVIL_EVENTS_WEBHOOKS_n_TOKEN", "not valid in a header", "give printable ASCII characters");
-            }
-        }
-
-        private static boolean isHttpUrl(String url) {
-            try {
-                return (url.startsWith("https://") || url.startsWith("http://")) && new URI(url).getHost() != null;
-            } catch (URISyntaxException _) {
-                return false;
             }
         }
 

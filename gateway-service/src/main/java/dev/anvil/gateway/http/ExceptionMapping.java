@@ -42,12 +42,8 @@ final class ExceptionMapping {
     }
 
     private static S3ErrorException translate(Throwable failure) {
-        return switch (failure) {
-            case S3ErrorException error -> error;
-            case ServiceFailure serviceFailure -> FailureTranslation.translate(serviceFailure);
-            case UncheckedIOException e -> translateCause(e.getCause() == null ? e : e.getCause());
-            default -> translateCause(failure);
-        };
+        return translateCause(
+                failure instanceof UncheckedIOException e && e.getCause() != null ? e.getCause() : failure);
     }
 
     private static S3ErrorException translateCause(Throwable failure) {

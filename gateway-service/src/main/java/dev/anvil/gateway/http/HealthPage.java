@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Answers unsigned health checks: {@code GET /} reports that the gateway is running, and {@code GET /ready} whether it
@@ -17,6 +19,8 @@ final class HealthPage {
     private static final Set<String> LIVE_PATHS = Set.of("/", "/minio/health/live");
     private static final Set<String> READY_PATHS =
             Set.of("/ready", "/minio/health/ready", "/minio/health/cluster", "/minio/health/cluster/read");
+
+    private static final JsonMapper JSON = new JsonMapper();
 
     private final BucketAddressing addressing;
     private final List<ReadinessCondition> checks;
@@ -43,34 +47,19 @@ final class HealthPage {
     private S3Response readiness() {
         List<String> reasons = texts(ReadinessCondition::problem);
         List<String> warnings = texts(ReadinessCondition::warning);
-        return response(
-                reasons.isEmpty() ? 200 : 503,
-                "application/json",
-                "{\"ready\":" + reasons.isEmpty() + ",\"reasons\":" + array(reasons)
-                        + (warnings.isEmpty() ? "" : ",\"warnings\":" + array(warnings)) + "}\n");
+        ObjectNode page =
+                JSON.createObjectNode().put("ready", reasons.isEmpty()).putPOJO("reasons", reasons);
+        if (!warnings.isEmpty()) {
+            page.putPOJO("warnings", warnings);
+        }
+        return response(reasons.isEmpty() ? 200 : 503, "application/json", JSON.writeValueAsString(page) + "\n");
     }
 
     private List<String> texts(Function<ReadinessCondition, Optional<String>> text) {
         return checks.stream().map(text).flatMap(Optional::stream).toList();
     }
 
-    private static String array(List<String> texts) {
-        return "[" + String.join(",", texts.stream().map(HealthPage::quote).toList()) + "]";
-    }
-
     private static S3Response response(int status, String type, String text) {
         return S3Response.status(status).header("Content-Type", type).text(text);
-    }
-
-    private static String quote(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        text.chars().forEach(c -> {
-            if (c == '"' || c == '\\') {
-                quoted.append('\\').append((char) c);
-            } else {
-                quoted.append(c < ' ' ? ' ' : (char) c);
-            }
-        });
-        return quoted.append('"').toString();
     }
 }

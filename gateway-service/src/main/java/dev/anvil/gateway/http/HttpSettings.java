@@ -1,5 +1,7 @@
 package dev.anvil.gateway.http;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.gateway.admission.MinRate;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.http.TrustedProxies;
@@ -40,43 +42,37 @@ record HttpSettings(
         trustedProxies = new TrustedProxies(trustedProxies).ranges();
         s3Domain = s3Domain.strip().toLowerCase(Locale.ROOT);
         websiteDomain = websiteDomain.strip().toLowerCase(Locale.ROOT);
-        if (!websiteDomain.isEmpty() && ("." + s3Domain).endsWith("." + websiteDomain)) {
-            throw new InvalidSettingException(
-                    "ANVIL_WEBSITE_DOMAIN",
-                    "'" + websiteDomain + "'",
-                    "give a domain that does not contain ANVIL_S3_DOMAIN, which is '" + s3Domain + "'");
-        }
-        if (clientSilence.compareTo(MIN_CLIENT_SILENCE) < 0 || clientSilence.compareTo(MAX_CLIENT_SILENCE) > 0) {
-            throw new InvalidSettingException(
-                    "ANVIL_CLIENT_SILENCE",
-                    "'" + clientSilence + "'",
-                    "give a duration from " + MIN_CLIENT_SILENCE.toSeconds() + "s to " + MAX_CLIENT_SILENCE.toMinutes()
-                            + "m");
-        }
-        if (maxConnections < 0) {
-            throw new InvalidSettingException(
-                    "ANVIL_MAX_CONNECTIONS",
-                    "'" + maxConnections + "'",
-                    "give the maximum number of open connections, or 0 to derive it from the memory");
-        }
-        if (clientMinRate < 0) {
-            throw new InvalidSettingException(
-                    "ANVIL_CLIENT_MIN_RATE",
-                    "'" + clientMinRate + "'",
-                    "give the minimum average rate of a client in bytes per second, or 0 for no limit");
-        }
-        if (appRequestsPerSecond < 0) {
-            throw new InvalidSettingException(
-                    "ANVIL_APP_REQUESTS_PER_SECOND",
-                    "'" + appRequestsPerSecond + "'",
-                    "give the maximum number of requests per second and app, or 0 for no limit");
-        }
-        if (maxRequests < 0) {
-            throw new InvalidSettingException(
-                    "ANVIL_MAX_REQUESTS",
-                    "'" + maxRequests + "'",
-                    "give the maximum number of concurrent requests, or 0 to derive it from the heap");
-        }
+        throwIf(
+                !websiteDomain.isEmpty() && ("." + s3Domain).endsWith("." + websiteDomain),
+                "ANVIL_WEBSITE_DOMAIN",
+                websiteDomain,
+                "give a domain that does not contain ANVIL_S3_DOMAIN, which is '" + s3Domain + "'");
+        throwIf(
+                clientSilence.compareTo(MIN_CLIENT_SILENCE) < 0 || clientSilence.compareTo(MAX_CLIENT_SILENCE) > 0,
+                "ANVIL_CLIENT_SILENCE",
+                clientSilence,
+                "give a duration from " + MIN_CLIENT_SILENCE.toSeconds() + "s to " + MAX_CLIENT_SILENCE.toMinutes()
+                        + "m");
+        throwIf(
+                maxConnections < 0,
+                "ANVIL_MAX_CONNECTIONS",
+                maxConnections,
+                "give the maximum number of open connections, or 0 to derive it from the memory");
+        throwIf(
+                clientMinRate < 0,
+                "ANVIL_CLIENT_MIN_RATE",
+                clientMinRate,
+                "give the minimum average rate of a client in bytes per second, or 0 for no limit");
+        throwIf(
+                appRequestsPerSecond < 0,
+                "ANVIL_APP_REQUESTS_PER_SECOND",
+                appRequestsPerSecond,
+                "give the maximum number of requests per second and app, or 0 for no limit");
+        throwIf(
+                maxRequests < 0,
+                "ANVIL_MAX_REQUESTS",
+                maxRequests,
+                "give the maximum number of concurrent requests, or 0 to derive it from the heap");
     }
 
     MinRate minRate() {

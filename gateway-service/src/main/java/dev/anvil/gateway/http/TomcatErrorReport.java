@@ -4,12 +4,12 @@ import dev.anvil.gateway.s3.ErrorResponseXml;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlWriter;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.Objects;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ErrorReportValve;
@@ -40,7 +40,9 @@ public final class TomcatErrorReport extends ErrorReportValve {
         try {
             Writer writer = response.getReporter();
             if (writer != null) {
-                writer.write(document(error(response.getStatus()), request.getRequestURI(), id));
+                String resource = Objects.requireNonNullElse(request.getRequestURI(), "");
+                ErrorResponseXml body = new ErrorResponseXml(error(response.getStatus()), resource, id, ids.hostId());
+                writer.write(XmlWriter.document(body::writeTo));
                 response.finishResponse();
             }
         } catch (IOException e) {
@@ -57,13 +59,5 @@ public final class TomcatErrorReport extends ErrorReportValve {
             default ->
                 new S3ErrorException(S3ErrorCode.BAD_REQUEST, "An error occurred when parsing the HTTP request.");
         };
-    }
-
-    private String document(S3ErrorException error, @Nullable String resource, String id) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        XmlWriter xml = new XmlWriter(out);
-        new ErrorResponseXml(error, resource == null ? "" : resource, id, ids.hostId()).writeTo(xml);
-        xml.finish();
-        return out.toString(StandardCharsets.UTF_8);
     }
 }

@@ -80,10 +80,7 @@ final class WebsiteRequestProcessor {
         } catch (RuntimeException e) {
             response = WebsiteErrorPage.of(ExceptionMapping.toS3(e, state.id(), stopping.getAsBoolean()), state.id());
         }
-        response.headers().stream()
-                .filter(header -> header.name().equals(WebsiteErrorPage.CODE_HEADER))
-                .findFirst()
-                .ifPresent(code -> state.setErrorCode(code.value()));
+        response.firstHeader(WebsiteErrorPage.CODE_HEADER).ifPresent(state::setErrorCode);
         return response;
     }
 

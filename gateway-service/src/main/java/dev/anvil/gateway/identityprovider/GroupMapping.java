@@ -1,5 +1,7 @@
 package dev.anvil.gateway.identityprovider;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.model.AdminRole;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.ArrayList;
@@ -38,12 +40,11 @@ final class GroupMapping<T> {
     static GroupMapping<String> toRoles(String variable, String text, UnaryOperator<String> normalizer) {
         return parse(text, normalizer, entry -> {
             int separator = entry.lastIndexOf(ARN);
-            if (separator <= 0 || !entry.contains(":role/")) {
-                throw new InvalidSettingException(
-                        variable,
-                        "'" + text + "'",
-                        "give entries as GROUP=arn:aws:iam::ACCOUNT:role/NAME, separated by semicolons");
-            }
+            throwIf(
+                    separator <= 0 || !entry.contains(":role/"),
+                    variable,
+                    text,
+                    "give entries as GROUP=arn:aws:iam::ACCOUNT:role/NAME, separated by semicolons");
             return new Entry<>(
                     entry.substring(0, separator).strip(),
                     entry.substring(separator + 1).strip());

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.identityprovider;
 
+import dev.anvil.runtime.setting.UrlValidator;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Objects;
 import java.util.Set;
 
@@ -13,19 +13,11 @@ final class IssuerUrlValidator {
     private IssuerUrlValidator() {}
 
     static boolean isValid(String issuer) {
-        if (issuer.length() > MAX_CHARACTERS) {
+        if (issuer.length() > MAX_CHARACTERS || !UrlValidator.isValid(issuer, "http", "https")) {
             return false;
         }
-        try {
-            URI uri = new URI(issuer);
-            return ("https".equals(uri.getScheme()) || "http".equals(uri.getScheme()))
-                    && uri.getHost() != null
-                    && uri.getRawUserInfo() == null
-                    && uri.getRawQuery() == null
-                    && uri.getRawFragment() == null;
-        } catch (URISyntaxException _) {
-            return false;
-        }
+        URI uri = URI.create(issuer);
+        return uri.getRawUserInfo() == null && uri.getRawQuery() == null && uri.getRawFragment() == null;
     }
 
     static boolean isLoopback(String host) {

@@ -1,8 +1,9 @@
 package dev.anvil.gateway.identityprovider;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.runtime.setting.InvalidSettingException;
-import java.net.URI;
-import java.net.URISyntaxException;
+import dev.anvil.runtime.setting.UrlValidator;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -52,12 +53,11 @@ record LdapSettings(
         user = user.withDefaultFilter("(uid={})");
         group = group.withDefaultFilter("(member={})");
         if (!url.isBlank()) {
-            if (!isLdapUrl(url)) {
-                throw new InvalidSettingException(
-                        "ANVIL_IDENTITY_LDAP_URL",
-                        "'" + url + "'",
-                        "give ldaps://HOST:PORT, or ldap://HOST:PORT for StartTLS");
-            }
+            throwIf(
+                    !UrlValidator.isValid(url, "ldap", "ldaps"),
+                    "ANVIL_IDENTITY_LDAP_URL",
+                    url,
+                    "give ldaps://HOST:PORT, or ldap://HOST:PORT for StartTLS");
             if (bind.dn().isBlank()) {
                 throw new InvalidSettingException(
                         "ANVIL_IDENTITY_LDAP_BIND_DN",
@@ -71,15 +71,6 @@ record LdapSettings(
                         "'" + user.base() + "'",
                         "set it and ANVIL_IDENTITY_LDAP_BIND_PASSWORD, because ANVIL_IDENTITY_LDAP_BIND_DN has no {}");
             }
-        }
-    }
-
-    private static boolean isLdapUrl(String url) {
-        try {
-            URI uri = new URI(url);
-            return uri.getHost() != null && ("ldap".equals(uri.getScheme()) || "ldaps".equals(uri.getScheme()));
-        } catch (URISyntaxException _) {
-            return false;
         }
     }
 

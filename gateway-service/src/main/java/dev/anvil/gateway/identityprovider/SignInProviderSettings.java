@@ -1,5 +1,7 @@
 package dev.anvil.gateway.identityprovider;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.model.AdminRole;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.function.UnaryOperator;
@@ -26,10 +28,11 @@ record SignInProviderSettings(
     static final String DEFAULT_CLAIM = "groups";
 
     SignInProviderSettings {
-        if (!IssuerUrlValidator.isValid(issuer)) {
-            throw new InvalidSettingException(
-                    "ANVIL_IDENTITY_PROVIDERS_n_ISSUER", "'" + issuer + "'", "give the URL of the issuer, with https");
-        }
+        throwIf(
+                !IssuerUrlValidator.isValid(issuer),
+                "ANVIL_IDENTITY_PROVIDERS_n_ISSUER",
+                issuer,
+                "give the URL of the issuer, with https");
         if (client.isBlank()) {
             throw new InvalidSettingException(
                     "ANVIL_IDENTITY_PROVIDERS_n_CLIENT",

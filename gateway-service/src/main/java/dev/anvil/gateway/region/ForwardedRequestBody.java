@@ -59,11 +59,6 @@ final class ForwardedRequestBody extends AbstractHttpEntity {
     }
 
     @Override
-    public boolean isRepeatable() {
-        return false;
-    }
-
-    @Override
     public void close() {
         // The servlet container closes the client's stream.
     }

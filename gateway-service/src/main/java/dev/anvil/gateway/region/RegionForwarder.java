@@ -47,11 +47,9 @@ final class RegionForwarder implements RequestForwarder {
 
     @Override
     public Optional<S3Response> forward(S3Request request) throws IOException {
-        return switch (request) {
-            case S3Request.OfAccount _, S3Request.OfNewBucket _ -> Optional.empty();
-            case S3Request.OfBucket ofBucket -> forwardIfRemote(ofBucket.context(), ofBucket.bucket());
-            case S3Request.OfObject ofObject -> forwardIfRemote(ofObject.context(), ofObject.bucket());
-        };
+        return request instanceof S3Request.WithBucket target
+                ? forwardIfRemote(request.context(), target.bucket())
+                : Optional.empty();
     }
 
     private Optional<S3Response> forwardIfRemote(S3RequestContext context, Bucket bucket) throws IOException {

@@ -27,8 +27,8 @@ final class RedisCacheConnection implements AutoCloseable {
     static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(RedisCacheConnection.class);
     private static final String CERTIFICATE_HINT =
-            " (check that the certificate of Redis is valid for this host and signed by a CA in " + RedisCaFile.SETTING
-                    + ")";
+            " (check that the certificate of Redis is valid for this host and signed by a CA in "
+                    + SharedCacheSettings.CA_SETTING + ")";
     private static final int MAX_QUEUED_COMMANDS = 1_000;
 
     private final RedisClient client;

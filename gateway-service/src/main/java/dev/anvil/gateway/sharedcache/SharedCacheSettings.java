@@ -1,6 +1,9 @@
 package dev.anvil.gateway.sharedcache;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.tls.TrustedAuthorities;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SslOptions;
 import java.time.Duration;
@@ -23,6 +26,8 @@ record SharedCacheSettings(
         @DefaultValue("500ms") Duration fresh,
         @DefaultValue("") String ca,
         @DefaultValue("") String key) {
+    static final String CA_SETTING = "ANVIL_SHARED_CACHE_CA";
+
     private static final Duration MAX_FRESH = Duration.ofMinutes(1);
     private static final int KEY_DIGITS = 64;
 
@@ -47,13 +52,18 @@ record SharedCacheSettings(
     }
 
     SslOptions sslOptions() {
-        if (!ca.isBlank() && !uri().isSsl()) {
-            throw new InvalidSettingException(
-                    RedisCaFile.SETTING,
-                    "'" + ca + "'",
-                    "ANVIL_SHARED_CACHE_URL does not use TLS: start the URL with rediss://, or unset the certificate");
-        }
-        return new RedisCaFile(ca).options();
+        throwIf(
+                !ca.isBlank() && !uri().isSsl(),
+                CA_SETTING,
+                ca,
+                "ANVIL_SHARED_CACHE_URL does not use TLS: start the URL with rediss://, or unset the certificate");
+        return ca.isBlank()
+                ? SslOptions.create()
+                : SslOptions.builder()
+                        .jdkSslProvider()
+                        .trustManager(
+                                TrustedAuthorities.checkedFile(CA_SETTING, ca).toFile())
+                        .build();
     }
 
     SharedCacheCipher cipher() {

@@ -173,20 +173,13 @@ final class RoleSessionIssuer {
                         requested.sourceIdentity().isEmpty() ? List.of() : List.of(requested.sourceIdentity()))
                 .with("aws:tagkeys", tags.stream().map(Tag::key).distinct().toList());
         for (Tag tag : tags) {
-            conditionKeys.with("aws:requesttag/" + tag.key(), valuesOf(tags, tag.key()));
+            conditionKeys.with("aws:requesttag/" + tag.key(), Tag.valuesOf(tags, tag.key()));
         }
         for (Tag tag : role.tags()) {
-            conditionKeys.with("aws:resourcetag/" + tag.key(), valuesOf(role.tags(), tag.key()));
-            conditionKeys.with("iam:resourcetag/" + tag.key(), valuesOf(role.tags(), tag.key()));
+            conditionKeys.with("aws:resourcetag/" + tag.key(), Tag.valuesOf(role.tags(), tag.key()));
+            conditionKeys.with("iam:resourcetag/" + tag.key(), Tag.valuesOf(role.tags(), tag.key()));
         }
         return conditionKeys;
-    }
-
-    private static List<String> valuesOf(List<Tag> tags, String key) {
-        return tags.stream()
-                .filter(tag -> tag.key().equals(key))
-                .map(Tag::value)
-                .toList();
     }
 
     private static boolean isTrusted(

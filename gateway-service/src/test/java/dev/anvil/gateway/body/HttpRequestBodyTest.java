@@ -76,7 +76,7 @@ class HttpRequestBodyTest {
         "XXHASH128, 340J6T+HSQCpm4d1zBW2xw=="
     })
     void checksTheChecksumInAHeader(Checksum.Algorithm algorithm, String value) throws IOException {
-        String name = DeclaredChecksum.headerName(algorithm);
+        String name = algorithm.headerName();
         HttpRequestBody good = plain(HELLO, name, value);
         assertThat(good.declaredChecksum()).contains(algorithm);
         assertThat(good.open().digests().checksum(algorithm))

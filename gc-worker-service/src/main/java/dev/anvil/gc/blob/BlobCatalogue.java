@@ -13,8 +13,6 @@ import java.util.Set;
 
 /** The part of the regional catalogue that workers need. Only the catalogue decides what may be deleted. */
 public interface BlobCatalogue {
-    /** The maximum number of shards in one query. */
-    int MAX_CLASSIFIED = 10_000;
 
     default BlobStatus lookUp(BlobId blob) {
         return lookUp(Set.of(blob)).getOrDefault(blob, new BlobStatus.Unknown());

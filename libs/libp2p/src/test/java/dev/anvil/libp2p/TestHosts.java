@@ -20,7 +20,11 @@ public final class TestHosts implements AutoCloseable {
     private final List<Host> hosts = new ArrayList<>();
 
     public static HostSettings settings() {
-        return HostSettings.listeningOn("test/1", LOOPBACK).withRedial(EAGER);
+        return settings(QuicLimits.DEFAULT);
+    }
+
+    private static HostSettings settings(QuicLimits limits) {
+        return new HostSettings(List.of(LOOPBACK), List.of(), "test/1", limits, EAGER);
     }
 
     public Host start() throws IOException {
@@ -28,7 +32,7 @@ public final class TestHosts implements AutoCloseable {
     }
 
     public Host start(QuicLimits limits) throws IOException {
-        return start(HostKey.generate(), settings().withLimits(limits));
+        return start(HostKey.generate(), settings(limits));
     }
 
     public Host start(HostKey key, HostSettings settings) throws IOException {

@@ -143,10 +143,7 @@ public final class Authenticator<O> {
         if (accessKey.secrets().stream()
                 .noneMatch(secret -> stringsToSign.stream()
                         .anyMatch(text -> SigV2Signature.isSignatureOf(text, secret, signature)))) {
-            throw new S3ErrorException(S3ErrorCode.SIGNATURE_DOES_NOT_MATCH)
-                    .with("AWSAccessKeyId", accessKeyId)
-                    .with("StringToSign", stringsToSign.getFirst())
-                    .with("SignatureProvided", signature);
+            throw mismatch(accessKeyId, stringsToSign.getFirst(), signature);
         }
         return accessKey.owner();
     }
@@ -203,11 +200,7 @@ public final class Authenticator<O> {
                 return new VerifiedKey(secret, key);
             }
         }
-        throw new S3ErrorException(S3ErrorCode.SIGNATURE_DOES_NOT_MATCH)
-                .with("AWSAccessKeyId", signature.accessKeyId())
-                .with("StringToSign", stringToSign)
-                .with("SignatureProvided", signature.value())
-                .with("CanonicalRequest", canonical);
+        throw mismatch(signature.accessKeyId(), stringToSign, signature.value()).with("CanonicalRequest", canonical);
     }
 
     /**
@@ -235,5 +228,12 @@ public final class Authenticator<O> {
                 || name.startsWith("x-amz-") && !name.equals(ContentSha256HeaderParser.HEADER)
                 || name.startsWith("x-anvil-")
                 || name.startsWith(ReplicaHeaders.PREFIX);
+    }
+
+    static S3ErrorException mismatch(String accessKeyId, String stringToSign, String signature) {
+        return new S3ErrorException(S3ErrorCode.SIGNATURE_DOES_NOT_MATCH)
+                .with("AWSAccessKeyId", accessKeyId)
+                .with("StringToSign", stringToSign)
+                .with("SignatureProvided", signature);
     }
 }

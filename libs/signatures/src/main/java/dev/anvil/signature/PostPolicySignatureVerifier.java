@@ -1,7 +1,6 @@
 package dev.anvil.signature;
 
 import dev.anvil.model.RegionName;
-import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,7 @@ public final class PostPolicySignatureVerifier<O> {
         AccessKey<O> accessKey = keys.find(accessKeyId, fields.get(Authenticator.SECURITY_TOKEN));
         if (accessKey.secrets().stream()
                 .noneMatch(secret -> SigningKey.of(secret, scope).isSignatureOf(policy, signature))) {
-            throw mismatch(accessKeyId, policy, signature);
+            throw Authenticator.mismatch(accessKeyId, policy, signature);
         }
         return accessKey.owner();
     }
@@ -62,7 +61,7 @@ public final class PostPolicySignatureVerifier<O> {
         String signature = required(fields, "signature");
         AccessKey<O> accessKey = keys.find(accessKeyId, fields.get(Authenticator.SECURITY_TOKEN));
         if (accessKey.secrets().stream().noneMatch(secret -> SigV2Signature.isSignatureOf(policy, secret, signature))) {
-            throw mismatch(accessKeyId, policy, signature);
+            throw Authenticator.mismatch(accessKeyId, policy, signature);
         }
         return accessKey.owner();
     }
@@ -77,12 +76,5 @@ public final class PostPolicySignatureVerifier<O> {
                     "");
         }
         return value;
-    }
-
-    private static S3ErrorException mismatch(String accessKeyId, String policy, String signature) {
-        return new S3ErrorException(S3ErrorCode.SIGNATURE_DOES_NOT_MATCH)
-                .with("AWSAccessKeyId", accessKeyId)
-                .with("StringToSign", policy)
-                .with("SignatureProvided", signature);
     }
 }

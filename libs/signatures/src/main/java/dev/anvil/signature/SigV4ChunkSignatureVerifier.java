@@ -1,8 +1,6 @@
 package dev.anvil.signature;
 
 import dev.anvil.model.crypto.Hashes;
-import dev.anvil.s3.error.S3ErrorCode;
-import dev.anvil.s3.error.S3ErrorException;
 import java.util.HexFormat;
 
 /** Verifies the chain of chunk signatures in a body, which starts with the signature of the request. */
@@ -38,10 +36,7 @@ final class SigV4ChunkSignatureVerifier implements ChunkSignatureVerifier {
 
     private void verify(String stringToSign, String signature) {
         if (!key.isSignatureOf(stringToSign, signature)) {
-            throw new S3ErrorException(S3ErrorCode.SIGNATURE_DOES_NOT_MATCH)
-                    .with("AWSAccessKeyId", requestSignature.accessKeyId())
-                    .with("StringToSign", stringToSign)
-                    .with("SignatureProvided", signature);
+            throw Authenticator.mismatch(requestSignature.accessKeyId(), stringToSign, signature);
         }
         previous = signature;
     }

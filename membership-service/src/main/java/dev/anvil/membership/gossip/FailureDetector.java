@@ -262,7 +262,9 @@ public final class FailureDetector {
                 sequence,
                 status,
                 services.stream().limit(MemberHeartbeat.MAX_SERVICES).toList(),
-                failureReports());
+                failureReports(),
+                List.of(),
+                List.of());
     }
 
     /** Suspects come first, because they can still refute the report. */

@@ -61,33 +61,6 @@ public record MemberHeartbeat(
         }
     }
 
-    /** Creates a heartbeat without the state that survives restarts. */
-    public MemberHeartbeat(
-            MemberId peer,
-            List<String> addresses,
-            String publicAddress,
-            Instant createdAt,
-            long instance,
-            long incarnation,
-            long sequence,
-            SelfReportedStatus status,
-            List<NodeEntry> services,
-            List<FailureReport> failureReports) {
-        this(
-                peer,
-                addresses,
-                publicAddress,
-                createdAt,
-                instance,
-                incarnation,
-                sequence,
-                status,
-                services,
-                failureReports,
-                List.of(),
-                List.of());
-    }
-
     public MemberHeartbeat with(List<OperatorIntent> currentIntents, List<NodeEntry> lostNodes) {
         return new MemberHeartbeat(
                 peer,

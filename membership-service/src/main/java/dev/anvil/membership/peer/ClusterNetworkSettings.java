@@ -1,5 +1,7 @@
 package dev.anvil.membership.peer;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.membership.gossip.GossipTimings;
 import dev.anvil.runtime.setting.HostPort;
@@ -48,12 +50,11 @@ record ClusterNetworkSettings(
                     "CLUSTER_LISTEN_ADDR", "(not set)", "give a multiaddress such as " + EXAMPLE);
         }
         for (Multiaddr address : addresses) {
-            if (address.kind().isName()) {
-                throw new InvalidSettingException(
-                        "CLUSTER_LISTEN_ADDR",
-                        "'" + address + "'",
-                        "give an IP address of this machine, such as 0.0.0.0");
-            }
+            throwIf(
+                    address.kind().isName(),
+                    "CLUSTER_LISTEN_ADDR",
+                    address,
+                    "give an IP address of this machine, such as 0.0.0.0");
         }
         return addresses;
     }

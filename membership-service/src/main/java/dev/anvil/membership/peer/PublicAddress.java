@@ -6,22 +6,26 @@ import dev.anvil.runtime.setting.HostPort;
 /** A public address that this node announces. */
 sealed interface PublicAddress {
     /** Returns the variable with which an operator configures it. */
-    String variable();
+    default String variable() {
+        return switch (this) {
+            case Cluster _ -> "PUBLIC_ADDRS";
+            case Api _ -> "PUBLIC_GRPC_ADDR";
+            case Drives _ -> "ANVIL_NETWORK (--network)";
+        };
+    }
 
     /** Returns the text that members exchange. */
-    String line();
+    default String line() {
+        return switch (this) {
+            case Cluster cluster -> "cluster " + cluster.address();
+            case Api api -> "api " + api.address();
+            // For the test it does not matter what the address is used for.
+            case Drives drives -> "api " + drives.address();
+        };
+    }
 
     /** The address of the cluster socket. */
     record Cluster(Multiaddr address) implements PublicAddress {
-        @Override
-        public String variable() {
-            return "PUBLIC_ADDRS";
-        }
-
-        @Override
-        public String line() {
-            return "cluster " + address;
-        }
 
         @Override
         public String toString() {
@@ -31,15 +35,6 @@ sealed interface PublicAddress {
 
     /** The address at which clients are served. */
     record Api(HostPort address) implements PublicAddress {
-        @Override
-        public String variable() {
-            return "PUBLIC_GRPC_ADDR";
-        }
-
-        @Override
-        public String line() {
-            return "api " + address;
-        }
 
         @Override
         public String toString() {
@@ -49,16 +44,6 @@ sealed interface PublicAddress {
 
     /** The address at which other nodes reach the drives of this one. */
     record Drives(HostPort address) implements PublicAddress {
-        @Override
-        public String variable() {
-            return "ANVIL_NETWORK (--network)";
-        }
-
-        /** For the test it does not matter what the address is used for. */
-        @Override
-        public String line() {
-            return new Api(address).line();
-        }
 
         @Override
         public String toString() {

@@ -136,7 +136,18 @@ class FailureDetectorTest {
     void secondProcessWithTheSameKeyIsRefused() {
         cluster.receive(heartbeat(OTHER, 5, 1), at(0));
         MemberHeartbeat twin = new MemberHeartbeat(
-                OTHER, List.of("elsewhere"), "", at(1), 77, 9, 1, SelfReportedStatus.UP, List.of(), List.of());
+                OTHER,
+                List.of("elsewhere"),
+                "",
+                at(1),
+                77,
+                9,
+                1,
+                SelfReportedStatus.UP,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
         assertThat(cluster.receive(twin, at(1))).contains(MessageDropReason.CLAIMED_TWICE);
 
         tick(1, 5);
@@ -154,7 +165,18 @@ class FailureDetectorTest {
     void drivesOfARestartingMemberStayKnown() {
         cluster.receive(heartbeat(OTHER, 5, 1), at(0));
         MemberHeartbeat empty = new MemberHeartbeat(
-                OTHER, List.of("at-other"), "", start, 2, 6, 1, SelfReportedStatus.UP, List.of(), List.of());
+                OTHER,
+                List.of("at-other"),
+                "",
+                start,
+                2,
+                6,
+                1,
+                SelfReportedStatus.UP,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
         cluster.receive(empty, at(1));
         assertThat(cluster.members()).containsExactly(new NodeEntry(storage.announcement(), NodeState.DOWN, at(1)));
 
@@ -229,6 +251,8 @@ class FailureDetectorTest {
                 sequence,
                 SelfReportedStatus.UP,
                 List.of(storage, gateway),
+                List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -248,7 +272,9 @@ class FailureDetectorTest {
                 sequence,
                 status,
                 List.of(storage, gateway),
-                List.of(failureReports));
+                List.of(failureReports),
+                List.of(),
+                List.of());
     }
 
     private Instant at(int second) {

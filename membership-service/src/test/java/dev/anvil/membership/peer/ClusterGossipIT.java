@@ -356,6 +356,8 @@ class ClusterGossipIT {
                 sequence,
                 SelfReportedStatus.UP,
                 List.of(),
+                List.of(),
+                List.of(),
                 List.of());
     }
 

@@ -2,10 +2,13 @@ package dev.anvil.metadata.multipart;
 
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.multipart.Part;
+import dev.anvil.checksum.Crc64Nvme;
 import dev.anvil.model.Checksum;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 
 /**
  * Computes the CRC of an object from the CRCs and lengths of its parts. A CRC is the remainder of a polynomial over
@@ -39,22 +42,14 @@ final class CombinedCrc {
 
     /** Computes the CRC of a few bytes, namely of other checksums. */
     static byte[] over(Checksum.Algorithm algorithm, byte[] bytes) {
-        long polynomial = switch (algorithm) {
-            case CRC32 -> 0xEDB88320L;
-            case CRC32C -> 0x82F63B78L;
-            case CRC64NVME -> 0x9A6C9329AC4BC9B5L;
-            case SHA1, SHA256, SHA512, MD5, XXHASH64, XXHASH3, XXHASH128 ->
-                throw new IllegalArgumentException(algorithm + " is not a CRC");
+        java.util.zip.Checksum crc = switch (algorithm) {
+            case CRC32 -> new CRC32();
+            case CRC32C -> new CRC32C();
+            case CRC64NVME -> new Crc64Nvme();
+            default -> throw new IllegalArgumentException(algorithm + " is not a CRC");
         };
-        long mask = algorithm.length() == Long.BYTES ? -1L : 0xFFFF_FFFFL;
-        long crc = mask;
-        for (byte value : bytes) {
-            crc ^= value & 0xff;
-            for (int bit = 0; bit < Byte.SIZE; bit++) {
-                crc = (crc & 1) == 0 ? crc >>> 1 : crc >>> 1 ^ polynomial;
-            }
-        }
-        return toBytes(crc ^ mask, algorithm.length());
+        crc.update(bytes);
+        return toBytes(crc.getValue(), algorithm.length());
     }
 
     private static long toLong(byte[] bytes) {

@@ -2,17 +2,12 @@ package dev.anvil.standalone.service;
 
 import dev.anvil.console.ConsoleApplication;
 import dev.anvil.console.session.OneTimeSignInLink;
-import dev.anvil.gateway.GatewayApplication;
-import dev.anvil.gc.GcWorkerApplication;
-import dev.anvil.membership.MembershipApplication;
-import dev.anvil.metadata.MetadataApplication;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;
-import dev.anvil.storage.StorageNodeApplication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,26 +70,11 @@ final class AotContextGenerator extends ContextAotProcessor {
         RequiredServiceAddresses addresses = new RequiredServiceAddresses(unused, unused, "");
         OneTimeSignInLink links = new OneTimeSignInLink(new SecureRandom(), InstantSource.system());
 
-        generate(
-                output,
-                MembershipApplication.class,
-                application -> services.launch(Services.MEMBERSHIP, application, variables.membership()));
-        generate(
-                output,
-                MetadataApplication.class,
-                application -> services.launch(Services.METADATA, application, variables.metadata(databases)));
-        generate(
-                output,
-                StorageNodeApplication.class,
-                application -> services.launch(Services.STORAGE, application, variables.storage(addresses)));
-        generate(
-                output,
-                GcWorkerApplication.class,
-                application -> services.launch(Services.GC_WORKER, application, variables.worker(addresses)));
-        generate(
-                output,
-                GatewayApplication.class,
-                application -> services.launch(Services.GATEWAY, application, variables.gateway(addresses)));
+        generate(output, services, Services.MEMBERSHIP, variables.membership());
+        generate(output, services, Services.METADATA, variables.metadata(databases));
+        generate(output, services, Services.STORAGE, variables.storage(addresses));
+        generate(output, services, Services.GC_WORKER, variables.worker(addresses));
+        generate(output, services, Services.GATEWAY, variables.gateway(addresses));
         generate(
                 output,
                 ConsoleApplication.class,
@@ -102,6 +82,10 @@ final class AotContextGenerator extends ContextAotProcessor {
         compile(output, Path.of(arguments[1]));
         // Some services have started threads already.
         System.exit(0);
+    }
+
+    private static void generate(Path output, Services services, String name, Map<String, String> variables) {
+        generate(output, Services.applicationOf(name), _ -> services.launch(name, variables));
     }
 
     private static void generate(Path output, Class<?> application, Consumer<Class<?>> start) {

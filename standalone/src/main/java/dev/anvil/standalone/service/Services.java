@@ -126,41 +126,19 @@ public final class Services implements AutoCloseable {
     }
 
     private void startAll(ExecutorService executor, CompletableFuture<DatabaseUrls> databases) {
-        CompletableFuture<Optional<RunningService>> membership = startIfEnabled(
-                executor, ServiceRole.MEMBERSHIP, MEMBERSHIP, MembershipApplication.class, variables::membership);
-        CompletableFuture<Optional<RunningService>> metadata = startIfEnabled(
-                executor,
-                ServiceRole.METADATA,
-                METADATA,
-                MetadataApplication.class,
-                () -> variables.metadata(databases.join()));
+        CompletableFuture<Optional<RunningService>> membership =
+                startIfEnabled(executor, MEMBERSHIP, variables::membership);
+        CompletableFuture<Optional<RunningService>> metadata =
+                startIfEnabled(executor, METADATA, () -> variables.metadata(databases.join()));
         CompletableFuture<RequiredServiceAddresses> membershipAddress =
                 membership.thenApply(found -> requiredAddresses(found, Optional.empty()));
         CompletableFuture<RequiredServiceAddresses> allAddresses =
                 membership.thenCombine(metadata, this::requiredAddresses);
         CompletableFuture.allOf(
                         metadata.thenAcceptBoth(membershipAddress, Services::registerMetadata),
-                        startAfter(
-                                executor,
-                                membershipAddress,
-                                ServiceRole.STORAGE,
-                                STORAGE,
-                                StorageNodeApplication.class,
-                                variables::storage),
-                        startAfter(
-                                executor,
-                                allAddresses,
-                                ServiceRole.GATEWAY,
-                                GATEWAY,
-                                GatewayApplication.class,
-                                variables::gateway),
-                        startAfter(
-                                executor,
-                                allAddresses,
-                                ServiceRole.WORKER,
-                                GC_WORKER,
-                                GcWorkerApplication.class,
-                                variables::worker))
+                        startAfter(executor, membershipAddress, STORAGE, variables::storage),
+                        startAfter(executor, allAddresses, GATEWAY, variables::gateway),
+                        startAfter(executor, allAddresses, GC_WORKER, variables::worker))
                 .join();
     }
 
@@ -198,30 +176,22 @@ public final class Services implements AutoCloseable {
     }
 
     private CompletableFuture<Optional<RunningService>> startIfEnabled(
-            ExecutorService executor,
-            ServiceRole role,
-            String name,
-            Class<?> application,
-            Supplier<Map<String, String>> serviceVariables) {
-        if (!settings.roles().runs(role)) {
+            ExecutorService executor, String name, Supplier<Map<String, String>> serviceVariables) {
+        if (!settings.roles().runs(roleOf(name))) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        return CompletableFuture.supplyAsync(
-                () -> Optional.of(launch(name, application, serviceVariables.get())), executor);
+        return CompletableFuture.supplyAsync(() -> Optional.of(launch(name, serviceVariables.get())), executor);
     }
 
     private CompletableFuture<Void> startAfter(
             ExecutorService executor,
             CompletableFuture<RequiredServiceAddresses> needed,
-            ServiceRole role,
             String name,
-            Class<?> application,
             Function<RequiredServiceAddresses, Map<String, String>> serviceVariables) {
-        if (!settings.roles().runs(role)) {
+        if (!settings.roles().runs(roleOf(name))) {
             return CompletableFuture.completedFuture(null);
         }
-        return needed.thenAcceptAsync(
-                addresses -> launch(name, application, serviceVariables.apply(addresses)), executor);
+        return needed.thenAcceptAsync(addresses -> launch(name, serviceVariables.apply(addresses)), executor);
     }
 
     /** Returns the addresses of this node's services, or those of other nodes from the settings. */
@@ -236,9 +206,9 @@ public final class Services implements AutoCloseable {
                 hostId());
     }
 
-    RunningService launch(String name, Class<?> application, Map<String, String> serviceVariables) {
-        RunningService service =
-                RunningService.start(name, application, serviceVariables, context -> registerBeans(name, context));
+    RunningService launch(String name, Map<String, String> serviceVariables) {
+        RunningService service = RunningService.start(
+                name, applicationOf(name), serviceVariables, context -> registerBeans(name, context));
         running.put(name, service);
         progress.print(name);
         return service;
@@ -335,6 +305,16 @@ public final class Services implements AutoCloseable {
         return firstStartCompleted
                 ? Optional.empty()
                 : Optional.of("the first access key and the buckets in the settings are not created yet");
+    }
+
+    static Class<?> applicationOf(String name) {
+        return switch (roleOf(name)) {
+            case MEMBERSHIP -> MembershipApplication.class;
+            case METADATA -> MetadataApplication.class;
+            case STORAGE -> StorageNodeApplication.class;
+            case WORKER -> GcWorkerApplication.class;
+            case GATEWAY -> GatewayApplication.class;
+        };
     }
 
     private static ServiceRole roleOf(String name) {

@@ -1,7 +1,8 @@
 package dev.anvil.standalone.setting;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.runtime.setting.HostPort;
-import dev.anvil.runtime.setting.InvalidSettingException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.Optional;
@@ -23,12 +24,11 @@ public record NetworkAddress(String host) {
         boolean isValid = literal(host)
                 .map(address -> !address.isLoopbackAddress() && !address.isAnyLocalAddress())
                 .orElseGet(() -> NAME.matcher(host).matches() && !host.equals("localhost"));
-        if (!isValid) {
-            throw new InvalidSettingException(
-                    setting.name(),
-                    "'" + setting.value() + "'",
-                    "give the IP address or name at which other machines reach this one, without a port");
-        }
+        throwIf(
+                !isValid,
+                setting.name(),
+                setting.value(),
+                "give the IP address or name at which other machines reach this one, without a port");
         return new NetworkAddress(host);
     }
 

@@ -1,5 +1,7 @@
 package dev.anvil.storage.drive;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.storage.engine.DriveSettings;
 import dev.anvil.storage.engine.ScrubSettings;
@@ -47,10 +49,11 @@ public record StorageSettings(
     private static final int MAX_DRIVES = 128;
 
     public StorageSettings {
-        if (driveCount < 1 || driveCount > MAX_DRIVES) {
-            throw new InvalidSettingException(
-                    "ANVIL_STORAGE_DRIVE_COUNT", "'" + driveCount + "'", "give a number from 1 to " + MAX_DRIVES);
-        }
+        throwIf(
+                driveCount < 1 || driveCount > MAX_DRIVES,
+                "ANVIL_STORAGE_DRIVE_COUNT",
+                driveCount,
+                "give a number from 1 to " + MAX_DRIVES);
     }
 
     /** Returns whether the folders are listed one by one, which means that each is a disk of its own. */
@@ -60,12 +63,11 @@ public record StorageSettings(
 
     List<Path> folders() {
         List<Path> folders = hasExplicitFolders() ? listed() : numbered();
-        if (folders.stream().distinct().count() < folders.size()) {
-            throw new InvalidSettingException(
-                    "ANVIL_STORAGE_DRIVES",
-                    "'" + drives + "'",
-                    "list every folder only once: each is a separate drive");
-        }
+        throwIf(
+                folders.stream().distinct().count() < folders.size(),
+                "ANVIL_STORAGE_DRIVES",
+                drives,
+                "list every folder only once: each is a separate drive");
         return folders;
     }
 

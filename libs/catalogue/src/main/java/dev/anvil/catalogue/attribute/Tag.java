@@ -12,4 +12,12 @@ public record Tag(String key, String value) {
                 .map(tag -> UrlEncoding.encode(tag.key()) + "=" + UrlEncoding.encode(tag.value()))
                 .collect(Collectors.joining("&"));
     }
+
+    /** Returns the values of the tags with this key. */
+    public static List<String> valuesOf(List<Tag> tags, String key) {
+        return tags.stream()
+                .filter(tag -> tag.key().equals(key))
+                .map(Tag::value)
+                .toList();
+    }
 }

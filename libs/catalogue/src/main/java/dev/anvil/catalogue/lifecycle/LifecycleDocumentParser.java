@@ -59,7 +59,7 @@ public final class LifecycleDocumentParser {
 
     private static LifecycleRule rule(XmlElement rule) {
         String id = id(rule);
-        boolean enabled = switch (required(rule, "Status")) {
+        boolean enabled = switch (rule.requiredText("Status")) {
             case "Enabled" -> true;
             case "Disabled" -> false;
             default -> throw XmlReader.malformed();
@@ -135,7 +135,9 @@ public final class LifecycleDocumentParser {
             switch (criterion.name()) {
                 case "Prefix" -> prefix = criterion.text();
                 case "Tag" ->
-                    tags.put(required(criterion, "Key"), criterion.text("Value").orElseThrow(XmlReader::malformed));
+                    tags.put(
+                            criterion.requiredText("Key"),
+                            criterion.text("Value").orElseThrow(XmlReader::malformed));
                 case "ObjectSizeGreaterThan" -> largerThan = size(criterion);
                 case "ObjectSizeLessThan" -> smallerThan = size(criterion);
                 // Ignoring a misspelled criterion would apply the rule to more objects than intended.
@@ -187,7 +189,7 @@ public final class LifecycleDocumentParser {
     }
 
     private static int positive(XmlElement parent, String name) {
-        long number = number(required(parent, name));
+        long number = number(parent.requiredText(name));
         if (number < 1 || number > Integer.MAX_VALUE) {
             throw invalid("'" + name + "' must be a positive integer");
         }
@@ -222,10 +224,6 @@ public final class LifecycleDocumentParser {
         } catch (DateTimeException _) {
             throw XmlReader.malformed();
         }
-    }
-
-    private static String required(XmlElement parent, String name) {
-        return parent.requiredText(name);
     }
 
     private static void require(boolean wellFormed) {

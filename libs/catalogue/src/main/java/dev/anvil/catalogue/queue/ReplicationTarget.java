@@ -24,11 +24,6 @@ public record ReplicationTarget(
         }
     }
 
-    /** Returns a copy for responses to people. */
-    public ReplicationTarget withoutSecret() {
-        return new ReplicationTarget(endpoint, bucket, region, accessKey, "", sameVersionIds);
-    }
-
     /** Does not contain the secret. */
     @Override
     public String toString() {

@@ -71,10 +71,6 @@ public record Multiaddr(
         return peer == null ? this : new Multiaddr(kind, host, port, null);
     }
 
-    public Multiaddr withPort(int newPort) {
-        return new Multiaddr(kind, host, newPort, peer);
-    }
-
     /** Returns the IP address, or empty if the host is a name. */
     public Optional<InetAddress> literal() {
         return kind.isName() ? Optional.empty() : Optional.of(InetAddress.ofLiteral(host));

@@ -51,7 +51,14 @@ public final class Gossip implements AutoCloseable {
         this.settings = settings;
         this.sequence = new AtomicLong(TimeUnit.MILLISECONDS.toNanos(clock.millis()));
         this.budget = new SharedInboundBudget(settings.limits().inboundBytes());
-        this.outbound = new OutboundStreams(host, PROTOCOLS, settings.limits(), counts, thread);
+        this.outbound = new OutboundStreams(
+                host,
+                PROTOCOLS,
+                settings.limits(),
+                counts,
+                thread,
+                peer -> router().writable(peer),
+                peer -> router().unwritable(peer));
         this.router = new GossipRouter(
                 host.peerId(), settings, outbound, this::deliver, counts, clock, RandomGenerator.getDefault());
     }
@@ -64,17 +71,6 @@ public final class Gossip implements AutoCloseable {
     }
 
     private void start() {
-        outbound.addListener(new PeerWritabilityListener() {
-            @Override
-            public void writable(PeerId peer) {
-                router.writable(peer);
-            }
-
-            @Override
-            public void unwritable(PeerId peer) {
-                router.unwritable(peer);
-            }
-        });
         for (String protocol : PROTOCOLS) {
             host.addStreamHandler(protocol, MAX_STREAMS, (connection, _, stream) -> accept(connection, stream));
         }
@@ -91,6 +87,10 @@ public final class Gossip implements AutoCloseable {
         });
         host.peers().forEach(peer -> thread.run(() -> connected(peer)));
         thread.every(HEARTBEAT, this::heartbeat);
+    }
+
+    private GossipRouter router() {
+        return router;
     }
 
     private boolean isAdmitted(PeerId peer) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,18 +38,24 @@ final class OutboundStreams implements RpcSender {
     /** Connected peers that do not support gossipsub. */
     private final Set<PeerId> unsupported = new HashSet<>();
 
-    private PeerWritabilityListener listener = PeerWritabilityListener.NONE;
+    private final Consumer<PeerId> onWritable;
+    private final Consumer<PeerId> onUnwritable;
 
-    OutboundStreams(Host host, List<String> protocols, GossipLimits limits, GossipCounts counts, RouterThread thread) {
+    OutboundStreams(
+            Host host,
+            List<String> protocols,
+            GossipLimits limits,
+            GossipCounts counts,
+            RouterThread thread,
+            Consumer<PeerId> onWritable,
+            Consumer<PeerId> onUnwritable) {
         this.host = host;
         this.protocols = protocols;
         this.limits = limits;
         this.counts = counts;
         this.thread = thread;
-    }
-
-    void addListener(PeerWritabilityListener listener) {
-        this.listener = listener;
+        this.onWritable = onWritable;
+        this.onUnwritable = onUnwritable;
     }
 
     /** Opens a stream unless one is open or the peer does not support gossipsub. */
@@ -79,7 +86,7 @@ final class OutboundStreams implements RpcSender {
         }
         streams.put(peer, new OutboundStream(stream, limits.outboundBytesPerPeer()));
         stream.closeFuture().addListener(closed -> thread.run(() -> closed(peer, stream)));
-        listener.writable(peer);
+        onWritable.accept(peer);
     }
 
     private void failed(PeerId peer, @Nullable Throwable failure) {
@@ -96,7 +103,7 @@ final class OutboundStreams implements RpcSender {
         OutboundStream known = streams.get(peer);
         if (known != null && known.usesChannel(stream)) {
             streams.remove(peer);
-            listener.unwritable(peer);
+            onUnwritable.accept(peer);
             open(peer);
         }
     }

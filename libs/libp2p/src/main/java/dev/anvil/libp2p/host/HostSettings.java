@@ -29,12 +29,4 @@ public record HostSettings(
     public static HostSettings listeningOn(String agent, Multiaddr... addresses) {
         return new HostSettings(List.of(addresses), List.of(), agent, QuicLimits.DEFAULT, RedialSettings.DEFAULT);
     }
-
-    public HostSettings withLimits(QuicLimits newLimits) {
-        return new HostSettings(listen, announce, agent, newLimits, redial);
-    }
-
-    public HostSettings withRedial(RedialSettings newRedial) {
-        return new HostSettings(listen, announce, agent, limits, newRedial);
-    }
 }

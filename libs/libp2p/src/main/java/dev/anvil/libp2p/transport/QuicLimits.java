@@ -47,30 +47,4 @@ public record QuicLimits(
             throw new IllegalArgumentException("Limits of connections must be at least one");
         }
     }
-
-    public QuicLimits withIdleTimeout(Duration timeout) {
-        return new QuicLimits(
-                timeout,
-                dialTimeout,
-                negotiationTimeout,
-                connectionWindowBytes,
-                streamWindowBytes,
-                maxStreams,
-                maxConnections,
-                maxConnectionsPerAddress,
-                maxHandshakes);
-    }
-
-    public QuicLimits withMaxConnections(int connections, int perAddress) {
-        return new QuicLimits(
-                idleTimeout,
-                dialTimeout,
-                negotiationTimeout,
-                connectionWindowBytes,
-                streamWindowBytes,
-                maxStreams,
-                connections,
-                perAddress,
-                maxHandshakes);
-    }
 }

@@ -144,7 +144,10 @@ final class HostIT {
 
     @Test
     void idleConnectionStaysOpen() throws Exception {
-        QuicLimits brief = QuicLimits.DEFAULT.withIdleTimeout(Duration.ofSeconds(1));
+        QuicLimits brief = limits(
+                Duration.ofSeconds(1),
+                QuicLimits.DEFAULT.maxConnections(),
+                QuicLimits.DEFAULT.maxConnectionsPerAddress());
         Host server = hosts.start(brief);
         Host client = hosts.start(brief);
         Log log = new Log();
@@ -213,7 +216,9 @@ final class HostIT {
             Waiting.until("connected", () -> client.peers().contains(key.peerId()));
             first.close();
             Waiting.until("lost", () -> log.events.size() == 2);
-            hosts.start(key, HostSettings.listeningOn("test/2", TestHosts.LOOPBACK.withPort(port)));
+            hosts.start(
+                    key,
+                    HostSettings.listeningOn("test/2", Multiaddr.parse("/ip4/127.0.0.1/udp/" + port + "/quic-v1")));
             Waiting.until("connected again", () -> client.peers().contains(key.peerId()));
             assertThat(lookUps.get()).isGreaterThan(3);
         }
@@ -229,7 +234,7 @@ final class HostIT {
 
     @Test
     void numberOfConnectionsIsLimited() throws Exception {
-        Host server = hosts.start(QuicLimits.DEFAULT.withMaxConnections(10, 2));
+        Host server = hosts.start(limits(QuicLimits.DEFAULT.idleTimeout(), 10, 2));
         Host one = hosts.start();
         Host two = hosts.start();
         Host three = hosts.start();
@@ -331,5 +336,19 @@ final class HostIT {
         HostSettings same =
                 HostSettings.listeningOn("test/1", TestHosts.address(server).withoutPeer());
         assertThatThrownBy(() -> hosts.start(HostKey.generate(), same)).hasMessageContaining("the port is in use");
+    }
+
+    private static QuicLimits limits(Duration idleTimeout, int connections, int perAddress) {
+        QuicLimits usual = QuicLimits.DEFAULT;
+        return new QuicLimits(
+                idleTimeout,
+                usual.dialTimeout(),
+                usual.negotiationTimeout(),
+                usual.connectionWindowBytes(),
+                usual.streamWindowBytes(),
+                usual.maxStreams(),
+                connections,
+                perAddress,
+                usual.maxHandshakes());
     }
 }

@@ -1,6 +1,7 @@
 package dev.anvil.runtime.health;
 
-import dev.anvil.runtime.setting.InvalidSettingException;
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -16,11 +17,10 @@ public record ShutdownSettings(@DefaultValue("0s") Duration delay) {
     static final Duration MAX_DELAY = Duration.ofSeconds(20);
 
     public ShutdownSettings {
-        if (delay.isNegative() || delay.compareTo(MAX_DELAY) > 0) {
-            throw new InvalidSettingException(
-                    "ANVIL_DRAIN_DELAY",
-                    "'" + delay + "'",
-                    "give a duration from 0s to " + MAX_DELAY.toSeconds() + "s");
-        }
+        throwIf(
+                delay.isNegative() || delay.compareTo(MAX_DELAY) > 0,
+                "ANVIL_DRAIN_DELAY",
+                delay,
+                "give a duration from 0s to " + MAX_DELAY.toSeconds() + "s");
     }
 }

@@ -1,7 +1,8 @@
 package dev.anvil.runtime.http;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.model.IpRangeMatcher;
-import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.List;
 import java.util.function.Function;
 
@@ -15,12 +16,11 @@ public record TrustedProxies(List<String> ranges) {
     public TrustedProxies {
         ranges = ranges.stream().map(String::strip).toList();
         for (String range : ranges) {
-            if (!IpRangeMatcher.isValid(range)) {
-                throw new InvalidSettingException(
-                        "ANVIL_TRUSTED_PROXIES",
-                        "'" + range + "'",
-                        "give addresses or ranges, separated by commas, for example 127.0.0.1,10.0.0.0/8");
-            }
+            throwIf(
+                    !IpRangeMatcher.isValid(range),
+                    "ANVIL_TRUSTED_PROXIES",
+                    range,
+                    "give addresses or ranges, separated by commas, for example 127.0.0.1,10.0.0.0/8");
         }
     }
 

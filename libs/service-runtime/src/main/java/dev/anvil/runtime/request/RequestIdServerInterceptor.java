@@ -2,7 +2,6 @@ package dev.anvil.runtime.request;
 
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
-import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -31,8 +30,9 @@ public final class RequestIdServerInterceptor implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         try (RequestIdContext.Scope _ = RequestIdContext.enter(id)) {
-            return new RequestIdListener<>(
-                    next.startCall(isClientCall ? new IdReturningCall<>(call, id) : call, headers), id);
+            return new ScopedCallListener<>(
+                    next.startCall(isClientCall ? new IdReturningCall<>(call, id) : call, headers),
+                    () -> RequestIdContext.enter(id));
         }
     }
 
@@ -48,44 +48,6 @@ public final class RequestIdServerInterceptor implements ServerInterceptor {
         public void close(Status status, Metadata trailers) {
             trailers.put(RequestIdContext.HEADER, id);
             super.close(status, trailers);
-        }
-    }
-
-    /** The events of a call may arrive on different threads. */
-    private static final class RequestIdListener<ReqT> extends SimpleForwardingServerCallListener<ReqT> {
-        private final String id;
-
-        RequestIdListener(ServerCall.Listener<ReqT> listener, String id) {
-            super(listener);
-            this.id = id;
-        }
-
-        @Override
-        public void onMessage(ReqT message) {
-            try (RequestIdContext.Scope _ = RequestIdContext.enter(id)) {
-                super.onMessage(message);
-            }
-        }
-
-        @Override
-        public void onHalfClose() {
-            try (RequestIdContext.Scope _ = RequestIdContext.enter(id)) {
-                super.onHalfClose();
-            }
-        }
-
-        @Override
-        public void onCancel() {
-            try (RequestIdContext.Scope _ = RequestIdContext.enter(id)) {
-                super.onCancel();
-            }
-        }
-
-        @Override
-        public void onReady() {
-            try (RequestIdContext.Scope _ = RequestIdContext.enter(id)) {
-                super.onReady();
-            }
         }
     }
 }

@@ -25,4 +25,11 @@ public final class InvalidSettingException extends RuntimeException {
     public String fix() {
         return fix;
     }
+
+    /** Refuses the value if it is invalid. The message shows it, so it must not be a secret. */
+    public static void throwIf(boolean invalid, String variable, Object value, String fix) {
+        if (invalid) {
+            throw new InvalidSettingException(variable, "'" + value + "'", fix);
+        }
+    }
 }

@@ -33,6 +33,12 @@ public final class TrustedAuthorities {
         this.additional = file.isBlank() ? List.of() : List.copyOf(read(setting, file.strip()));
     }
 
+    /** Returns the path of a file with authorities, and refuses the setting if it contains none. */
+    public static Path checkedFile(String setting, String file) {
+        read(setting, file.strip());
+        return Path.of(file.strip());
+    }
+
     private static Collection<? extends Certificate> read(String setting, String file) {
         try (InputStream in = Files.newInputStream(Path.of(file))) {
             Collection<? extends Certificate> certificates =

@@ -2,8 +2,8 @@ package dev.anvil.runtime.trace;
 
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.request.RequestIdContext;
+import dev.anvil.runtime.request.ScopedCallListener;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
-import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -44,8 +44,14 @@ final class TraceServerInterceptor implements ServerInterceptor {
         Context context = parent.with(span);
         AtomicBoolean ended = new AtomicBoolean();
         try (Scope _ = context.makeCurrent()) {
-            return new TracingListener<>(
-                    next.startCall(new TracingCall<>(call, span, ended), headers), context, span, ended);
+            ServerCall.Listener<ReqT> listener = next.startCall(new TracingCall<>(call, span, ended), headers);
+            return new ScopedCallListener<>(listener, () -> context.makeCurrent()::close) {
+                @Override
+                public void onCancel() {
+                    end(span, ended, Status.CANCELLED);
+                    super.onCancel();
+                }
+            };
         }
     }
 
@@ -69,47 +75,6 @@ final class TraceServerInterceptor implements ServerInterceptor {
         public void close(Status status, Metadata trailers) {
             end(span, ended, status);
             super.close(status, trailers);
-        }
-    }
-
-    /** The events of a call may arrive on different threads. */
-    private static final class TracingListener<ReqT> extends SimpleForwardingServerCallListener<ReqT> {
-        private final Context context;
-        private final Span span;
-        private final AtomicBoolean ended;
-
-        TracingListener(ServerCall.Listener<ReqT> listener, Context context, Span span, AtomicBoolean ended) {
-            super(listener);
-            this.context = context;
-            this.span = span;
-            this.ended = ended;
-        }
-
-        @Override
-        public void onMessage(ReqT message) {
-            try (Scope _ = context.makeCurrent()) {
-                super.onMessage(message);
-            }
-        }
-
-        @Override
-        public void onHalfClose() {
-            try (Scope _ = context.makeCurrent()) {
-                super.onHalfClose();
-            }
-        }
-
-        @Override
-        public void onReady() {
-            try (Scope _ = context.makeCurrent()) {
-                super.onReady();
-            }
-        }
-
-        @Override
-        public void onCancel() {
-            end(span, ended, Status.CANCELLED);
-            super.onCancel();
         }
     }
 }

@@ -1,7 +1,8 @@
 package dev.anvil.runtime.trace;
 
-import dev.anvil.runtime.setting.InvalidSettingException;
-import java.net.URI;
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
+import dev.anvil.runtime.setting.UrlValidator;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -16,23 +17,11 @@ record TraceSettings(
         @DefaultValue("") String endpoint,
         @DefaultValue("0.01") double sample) {
     TraceSettings {
-        if (!(sample >= 0 && sample <= 1)) {
-            throw new InvalidSettingException("ANVIL_TRACING_SAMPLE", "'" + sample + "'", "give a number from 0 to 1");
-        }
-        if (!isUrl(endpoint)) {
-            throw new InvalidSettingException(
-                    "ANVIL_TRACING_ENDPOINT",
-                    "'" + endpoint + "'",
-                    "give the URL of a collector, for example http://collector:4318/v1/traces");
-        }
-    }
-
-    private static boolean isUrl(String text) {
-        try {
-            URI uri = URI.create(text);
-            return uri.getHost() != null && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()));
-        } catch (IllegalArgumentException _) {
-            return false;
-        }
+        throwIf(!(sample >= 0 && sample <= 1), "ANVIL_TRACING_SAMPLE", sample, "give a number from 0 to 1");
+        throwIf(
+                !UrlValidator.isValid(endpoint, "http", "https"),
+                "ANVIL_TRACING_ENDPOINT",
+                endpoint,
+                "give the URL of a collector, for example http://collector:4318/v1/traces");
     }
 }

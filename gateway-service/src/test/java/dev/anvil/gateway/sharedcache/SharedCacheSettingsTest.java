@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RedisCaFileTest {
+class SharedCacheSettingsTest {
     @TempDir
     private Path folder;
 
