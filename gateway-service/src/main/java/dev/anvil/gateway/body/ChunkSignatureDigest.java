@@ -1,15 +1,15 @@
 package dev.anvil.gateway.body;
 
 import dev.anvil.model.crypto.Hashes;
-import dev.anvil.signature.ChunkSignatureVerifier;
+import dev.anvil.signature.SigV4ChunkSignatureVerifier;
 import java.security.MessageDigest;
 
 /** Computes the hash of each signed chunk and verifies its signature at its end. */
 final class ChunkSignatureDigest implements Digest {
     private final MessageDigest sha256 = Hashes.digest("SHA-256");
-    private final ChunkSignatureVerifier verifier;
+    private final SigV4ChunkSignatureVerifier verifier;
 
-    ChunkSignatureDigest(ChunkSignatureVerifier verifier) {
+    ChunkSignatureDigest(SigV4ChunkSignatureVerifier verifier) {
         this.verifier = verifier;
     }
 

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.body;
 
+import java.util.Arrays;
+import java.util.function.Supplier;
 import dev.anvil.checksum.Crc64Nvme;
 import dev.anvil.checksum.Md5;
 import dev.anvil.checksum.XxHash;
@@ -65,51 +67,28 @@ interface Digest {
         };
     }
 
-    private static Digest of(String name) {
-        MessageDigest digest = Hashes.digest(name);
-        return new Digest() {
-            @Override
-            public void update(byte[] bytes, int offset, int length) {
-                digest.update(bytes, offset, length);
-            }
+private static Digest of(String name) {
+MessageDigest digest = Hashes.digest(name);
+return of(digest::update, digest::digest);
+}
 
-            @Override
-            public byte[] finish() {
-                return digest.digest();
-            }
-        };
-    }
+private static Digest of(XxHash hash) { return of(hash::update, hash::digest); }
 
-    private static Digest of(XxHash hash) {
-        return new Digest() {
-            @Override
-            public void update(byte[] bytes, int offset, int length) {
-                hash.update(bytes, offset, length);
-            }
+private static Digest of(java.util.zip.Checksum checksum, int length) {
+return of(checksum::update, () -> {
+byte[] all = ByteBuffer.allocate(Long.BYTES).putLong(checksum.getValue()).array();
+return Arrays.copyOfRange(all, Long.BYTES - length, Long.BYTES);
+});
+}
 
-            @Override
-            public byte[] finish() {
-                return hash.digest();
-            }
-        };
-    }
+private static Digest of(Update update, Supplier<byte[]> finish) {
+return new Digest() {
+@Override public void update(byte[] bytes, int offset, int length) { update.accept(bytes, offset, length); }
 
-    private static Digest of(java.util.zip.Checksum checksum, int length) {
-        return new Digest() {
-            @Override
-            public void update(byte[] bytes, int offset, int count) {
-                checksum.update(bytes, offset, count);
-            }
+@Override public byte[] finish() { return finish.get(); }
+};
+}
 
-            @Override
-            public byte[] finish() {
-                byte[] all = ByteBuffer.allocate(Long.BYTES)
-                        .putLong(checksum.getValue())
-                        .array();
-                byte[] value = new byte[length];
-                System.arraycopy(all, Long.BYTES - length, value, 0, length);
-                return value;
-            }
-        };
-    }
+/** The method that adds bytes to a hash. */
+interface Update { void accept(byte[] bytes, int offset, int length); }
 }

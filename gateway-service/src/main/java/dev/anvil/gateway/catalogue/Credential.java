@@ -43,29 +43,6 @@ public record Credential(
         retiring = List.copyOf(retiring);
     }
 
-    public Credential(
-            AppId app,
-            String appName,
-            String clientId,
-            String clientSecret,
-            Tenant tenant,
-            List<AppPolicy> grants,
-            AdminRole adminRole,
-            boolean enabled) {
-        this(
-                app,
-                appName,
-                clientId,
-                clientSecret,
-                tenant,
-                grants,
-                adminRole,
-                enabled,
-                null,
-                List.of(),
-                IamUser.named(appName, app.toString(), tenant, grants),
-                null);
-    }
 
     /** Returns the credential without secrets that have expired, or empty if the app has expired. */
     public Optional<Credential> asOf(Instant now) {

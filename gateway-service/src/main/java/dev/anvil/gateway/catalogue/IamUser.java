@@ -14,14 +14,4 @@ public record IamUser(String userId, String arn, boolean root, PrincipalPolicies
     public IamUser {
         tags = List.copyOf(tags);
     }
-
-    /** A user with only these policies. */
-    public static IamUser named(String name, String userId, Tenant tenant, List<AppPolicy> policies) {
-        return new IamUser(
-                userId,
-                "arn:aws:iam::" + tenant.accountId() + ":user/" + name,
-                false,
-                PrincipalPolicies.of(policies),
-                List.of());
-    }
 }

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.content;
 
+import org.springframework.stereotype.Component;
+import dev.anvil.blob.BlobIoFactory;
 import dev.anvil.blob.BlobIoStatistics;
 import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.blob.ShardFailure;
@@ -9,11 +11,11 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Locale;
 
 /** Metrics of reading and writing blobs. */
+@Component
 final class BlobMeters implements MeterBinder {
     private final BlobIoStatistics statistics;
 
-    BlobMeters(BlobIoStatistics statistics) {
-        this.statistics = statistics;
+    BlobMeters(BlobIoFactory blobs) { this.statistics = blobs.statistics();
     }
 
     @Override

@@ -80,9 +80,4 @@ class ContentConfiguration {
     BlobReader blobReader(BlobIoFactory blobs) {
         return blobs.reader();
     }
-
-    @Bean
-    BlobMeters blobMeters(BlobIoFactory blobs) {
-        return new BlobMeters(blobs.statistics());
-    }
 }

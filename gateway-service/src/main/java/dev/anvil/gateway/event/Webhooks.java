@@ -23,11 +23,8 @@ public final class Webhooks {
     private final List<Webhook> ofVariables;
     private final Supplier<List<Webhook>> stored;
 
-    public Webhooks(StoredSettings settings) {
-        this(List.of(), settings);
-    }
 
-    Webhooks(List<Webhook> ofVariables, StoredSettings settings) {
+    public Webhooks(List<Webhook> ofVariables, StoredSettings settings) {
         this.ofVariables = List.copyOf(ofVariables);
         this.stored = settings.of(TYPE);
     }

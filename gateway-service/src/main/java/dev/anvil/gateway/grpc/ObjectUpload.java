@@ -100,14 +100,7 @@ final class ObjectUpload {
                 content,
                 () -> retry.call(
                         target.bucket(),
-                        bucket -> objects.commit(new ObjectCommit(
-                                bucket.id(),
-                                target.key(),
-                                version,
-                                content,
-                                attributes,
-                                Preconditions.NONE,
-                                caller.app().id()))));
+                        bucket -> objects.commit(new ObjectCommit(bucket.id(), target.key(), version, content, attributes, Preconditions.NONE, caller.app().id(), null))));
         return response(committed);
     }
 

@@ -41,7 +41,7 @@ record ForwardSettings(
     List<ForwardSigningKey> keys() {
         return Stream.of(secret, secretAlsoAccepted)
                 .filter(text -> !text.isBlank())
-                .map(ForwardSigningKey::of)
+                .map(ForwardSigningKey::new)
                 .toList();
     }
 

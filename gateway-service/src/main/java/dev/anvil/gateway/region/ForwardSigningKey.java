@@ -14,13 +14,9 @@ final class ForwardSigningKey {
 
     private final byte[] key;
 
-    private ForwardSigningKey(byte[] key) {
-        this.key = key;
+    ForwardSigningKey(String secret) { this.key = secret.getBytes(StandardCharsets.UTF_8);
     }
 
-    static ForwardSigningKey of(String secret) {
-        return new ForwardSigningKey(secret.getBytes(StandardCharsets.UTF_8));
-    }
 
     String sign(String text) {
         byte[] signature = Hashes.hmacSha256(key, PURPOSE, text.getBytes(StandardCharsets.UTF_8));

@@ -1,5 +1,8 @@
 package dev.anvil.gateway.auth;
 
+import java.util.List;
+import dev.anvil.gateway.catalogue.IamUser;
+import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.bucket.Bucket;
@@ -105,16 +108,9 @@ class AuthorizerTest {
 
     private static Caller.App app(TenantId tenant, String... policies) {
         return MemoryGateway.accessKeys(_ -> Optional.empty())
-                .ownerOf(new Credential(
-                        AppId.create(),
-                        "app",
-                        "KEY",
-                        "secret",
-                        new Tenant(
-                                tenant, "tenant", "Tenant", "tenant@example.org", canonicalId(tenant), "123456789012"),
-                        Arrays.stream(policies).map(AuthorizerTest::grant).toList(),
-                        AdminRole.NONE,
-                        true));
+                .ownerOf(new Credential(AppId.create(), "app", "KEY", "secret", new Tenant(
+                                tenant, "tenant", "Tenant", "tenant@example.org", canonicalId(tenant), "123456789012"), Arrays.stream(policies).map(AuthorizerTest::grant).toList(), AdminRole.NONE, true, null, List.of(), new IamUser("AIDA", "arn:aws:iam::" + new Tenant(
+                                tenant, "tenant", "Tenant", "tenant@example.org", canonicalId(tenant), "123456789012").accountId() + ":user/" + "app", false, PrincipalPolicies.NONE, List.of()), null));
     }
 
     private static String canonicalId(TenantId tenant) {

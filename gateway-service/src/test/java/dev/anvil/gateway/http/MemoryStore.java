@@ -1,5 +1,7 @@
 package dev.anvil.gateway.http;
 
+import dev.anvil.gateway.catalogue.IamUser;
+import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import static dev.anvil.gateway.s3.S3OperationHandler.onAccount;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onNewBucket;
@@ -74,7 +76,7 @@ final class MemoryStore implements S3OperationProvider {
                 .map(parts -> new AppPolicy(parts[0], parts[1]))
                 .toList();
         Credential credential =
-                new Credential(AppId.create(), "app", accessKeyId, secret, tenant, grants, AdminRole.NONE, true);
+                new Credential(AppId.create(), "app", accessKeyId, secret, tenant, grants, AdminRole.NONE, true, null, List.of(), new IamUser("AIDA", "arn:aws:iam::" + tenant.accountId() + ":user/" + "app", false, PrincipalPolicies.NONE, List.of()), null);
         credentials.put(accessKeyId, credential);
         return credential;
     }

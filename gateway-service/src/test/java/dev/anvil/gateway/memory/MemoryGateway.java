@@ -1,5 +1,7 @@
 package dev.anvil.gateway.memory;
 
+import dev.anvil.gateway.catalogue.IamUser;
+import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.blob.BlobIoFactory;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BufferPool;
@@ -160,7 +162,7 @@ public final class MemoryGateway implements AutoCloseable {
                 RequestAdmission.class, () -> new RequestAdmission(64, Duration.ofSeconds(10), MinRate.NONE));
         context.registerBean(
                 Webhooks.class,
-                () -> new Webhooks(new StoredSettings(
+                () -> new Webhooks(List.of(), new StoredSettings(
                         () -> List.of(new StoredSetting("webhook/shop", Map.of("url", "https://example.com"))),
                         () -> 0)));
         context.registerBean(Authorizer.class);
@@ -190,15 +192,7 @@ public final class MemoryGateway implements AutoCloseable {
 
     public static Credential credential(String tenant, String accessKeyId, AdminRole role, AppPolicy... grants) {
         TenantId id = new TenantId(UUID.nameUUIDFromBytes(tenant.getBytes(StandardCharsets.UTF_8)));
-        return new Credential(
-                AppId.create(),
-                tenant + "-app",
-                accessKeyId,
-                "secret",
-                new Tenant(id, tenant, tenant, tenant + "@example.org", canonicalId(id), accountId(tenant)),
-                List.of(grants),
-                role,
-                true);
+        return new Credential(AppId.create(), tenant + "-app", accessKeyId, "secret", new Tenant(id, tenant, tenant, tenant + "@example.org", canonicalId(id), accountId(tenant)), List.of(grants), role, true, null, List.of(), new IamUser("AIDA", "arn:aws:iam::" + new Tenant(id, tenant, tenant, tenant + "@example.org", canonicalId(id), accountId(tenant)).accountId() + ":user/" + tenant + "-app", false, PrincipalPolicies.NONE, List.of()), null);
     }
 
     public static AccessKeyResolver accessKeys(CredentialDirectory credentials) {

@@ -85,7 +85,7 @@ class ForwardSignatureTest {
 
     private static ForwardSignature at(Instant now, String... secrets) {
         return new ForwardSignature(
-                List.of(secrets).stream().map(ForwardSigningKey::of).toList(), InstantSource.fixed(now));
+                List.of(secrets).stream().map(ForwardSigningKey::new).toList(), InstantSource.fixed(now));
     }
 
     private static ForwardSignature.SignedParts request(

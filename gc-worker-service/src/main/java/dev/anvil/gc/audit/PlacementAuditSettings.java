@@ -1,5 +1,6 @@
 package dev.anvil.gc.audit;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -23,9 +24,7 @@ public record PlacementAuditSettings(
     private static final int MAX_PAGE = 1_000;
 
     public PlacementAuditSettings {
-        if (page < 1 || page > MAX_PAGE) {
-            throw new IllegalArgumentException("anvil.audit.page is " + page + "; choose 1 to " + MAX_PAGE);
-        }
+        throwIf(page < 1 || page > MAX_PAGE, "anvil.audit.page", page, "choose 1 to " + MAX_PAGE);
         if (every.isNegative() || pause.isNegative() || askEvery.isNegative() || absence.isNegative()) {
             throw new IllegalArgumentException("the durations of anvil.audit must not be negative");
         }

@@ -1,5 +1,6 @@
 package dev.anvil.gc.drain;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -22,13 +23,8 @@ record DrainSettings(
     private static final int MAX_CONCURRENCY = 64;
 
     DrainSettings {
-        if (page < 1 || page > MAX_PAGE) {
-            throw new IllegalArgumentException("anvil.drain.page is " + page + "; give 1 to " + MAX_PAGE);
-        }
-        if (concurrency < 1 || concurrency > MAX_CONCURRENCY) {
-            throw new IllegalArgumentException(
-                    "anvil.drain.concurrency is " + concurrency + "; give 1 to " + MAX_CONCURRENCY);
-        }
+        throwIf(page < 1 || page > MAX_PAGE, "anvil.drain.page", page, "give 1 to " + MAX_PAGE);
+        throwIf(concurrency < 1 || concurrency > MAX_CONCURRENCY, "anvil.drain.concurrency", concurrency, "give 1 to " + MAX_CONCURRENCY);
         if (every.isNegative() || again.isNegative()) {
             throw new IllegalArgumentException("the durations of anvil.drain must not be negative");
         }

@@ -18,10 +18,6 @@ class LeaseConfiguration {
         return RetryDelay.FOR_DRIVES;
     }
 
-    @Bean
-    UrgentWork urgentWork(InstantSource clock) {
-        return new UrgentWork(clock);
-    }
 
     @Bean(initMethod = "start")
     Worker worker(

@@ -1,5 +1,6 @@
 package dev.anvil.gc.lease;
 
+import org.springframework.stereotype.Component;
 import dev.anvil.catalogue.queue.Task;
 import dev.anvil.model.task.TaskType;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Tells whether this worker is repairing or draining. All workers lease these tasks from the same queue, so a backlog
  * of repairs is visible in each of them without a query. Thread-safe.
  */
+@Component
 public final class UrgentWork {
     /** Bridges the time between two tasks of a backlog. */
     private static final Duration LINGER = Duration.ofSeconds(2);

@@ -1,5 +1,6 @@
 package dev.anvil.gc.lease;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -24,15 +25,9 @@ public record WorkerSettings(
     public static final int MAX_CONCURRENCY = 100;
 
     public WorkerSettings {
-        if (concurrency < 1 || concurrency > MAX_CONCURRENCY) {
-            throw new IllegalArgumentException("anvil.worker.concurrency is " + concurrency + "; give 1 to "
+        throwIf(concurrency < 1 || concurrency > MAX_CONCURRENCY, "anvil.worker.concurrency", concurrency, "give 1 to "
                     + MAX_CONCURRENCY + "; for more, start more workers");
-        }
-        if (lease.compareTo(Duration.ofSeconds(3)) < 0) {
-            throw new IllegalArgumentException("anvil.worker.lease is " + lease + "; give at least 3s");
-        }
-        if (poll.isNegative() || poll.compareTo(Duration.ofSeconds(20)) > 0) {
-            throw new IllegalArgumentException("anvil.worker.poll is " + poll + "; give at most 20s");
-        }
+        throwIf(lease.compareTo(Duration.ofSeconds(3)) < 0, "anvil.worker.lease", lease, "give at least 3s");
+        throwIf(poll.isNegative() || poll.compareTo(Duration.ofSeconds(20)) > 0, "anvil.worker.poll", poll, "give at most 20s");
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.gc.move;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -13,8 +14,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("anvil.move")
 record MoveSettings(@DefaultValue("48h") Duration keep) {
     MoveSettings {
-        if (keep.isNegative() || keep.compareTo(Duration.ofDays(365)) > 0) {
-            throw new InvalidSettingException("ANVIL_KEEP_MOVED_SHARDS", keep.toString(), "give 0s to 365d");
-        }
+throwIf(keep.isNegative() || keep.compareTo(Duration.ofDays(365)) > 0, "ANVIL_KEEP_MOVED_SHARDS", keep, "give 0s to 365d");
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.gc.sweep;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -21,9 +22,7 @@ public record SweepSettings(
     private static final int MAX_PAGE = 10_000;
 
     public SweepSettings {
-        if (page < 1 || page > MAX_PAGE) {
-            throw new IllegalArgumentException("anvil.sweep.page is " + page + "; give 1 to " + MAX_PAGE);
-        }
+        throwIf(page < 1 || page > MAX_PAGE, "anvil.sweep.page", page, "give 1 to " + MAX_PAGE);
         if (maxShare < 0 || maxShare > 1 || alwaysAllowed < 0) {
             throw new IllegalArgumentException(
                     "anvil.sweep.max-share must be from 0 to 1, and always-allowed must not be negative");

@@ -19,16 +19,4 @@ public record ObjectCommit(
         StoredContent content,
         ObjectAttributes attributes,
         Preconditions preconditions,
-        @Nullable AppId writtenBy,
-        @Nullable OriginalVersion original) {
-    public ObjectCommit(
-            BucketId bucket,
-            ObjectKey key,
-            VersionId version,
-            StoredContent content,
-            ObjectAttributes attributes,
-            Preconditions preconditions,
-            @Nullable AppId writtenBy) {
-        this(bucket, key, version, content, attributes, preconditions, writtenBy, null);
-    }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.runtime;
 
+import org.springframework.context.annotation.Import;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.background.BackgroundTaskHealth;
 import dev.anvil.runtime.background.BackgroundTaskMeters;
@@ -48,6 +49,7 @@ import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 /** Configures what all services share: credentials, failure handling, channels, virtual threads and gRPC limits. */
 @AutoConfiguration(before = GrpcServerAutoConfiguration.class)
 @EnableConfigurationProperties(ClusterSecretSettings.class)
+@Import({MemoryAccountMeters.class, GrpcServerExceptionHandler.class})
 public class ServiceRuntimeAutoConfiguration {
     private static final int SERVER_FLOW_WINDOW_BYTES = 4 << 20;
 
@@ -160,20 +162,12 @@ public class ServiceRuntimeAutoConfiguration {
         return budget::requireSufficientMemory;
     }
 
-    @Bean
-    MemoryAccountMeters memoryAccountMeters(MemoryBudget budget, ObjectProvider<MeterRegistry> meters) {
-        return new MemoryAccountMeters(budget, meters);
-    }
 
     @Bean
     BackgroundTaskHealth backgroundTasksHealthIndicator(ObjectProvider<BackgroundTask> tasks) {
         return new BackgroundTaskHealth(tasks);
     }
 
-    @Bean
-    GrpcServerExceptionHandler grpcServerExceptionHandler() {
-        return new GrpcServerExceptionHandler();
-    }
 
     @Bean(destroyMethod = "shutdown")
     ExecutorService grpcCallExecutor() {

@@ -47,7 +47,7 @@ final class ContentSha256HeaderParser {
         return signed.equals(UNSIGNED) && value != null ? value : signed;
     }
 
-    static PayloadVerification payloadVerification(String value, Supplier<ChunkSignatureVerifier> verifier) {
+    static PayloadVerification payloadVerification(String value, Supplier<SigV4ChunkSignatureVerifier> verifier) {
         return switch (value) {
             case UNSIGNED -> new PayloadVerification.Unsigned();
             case "STREAMING-UNSIGNED-PAYLOAD-TRAILER" -> new PayloadVerification.UnsignedChunks();

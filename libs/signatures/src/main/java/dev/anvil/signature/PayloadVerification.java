@@ -18,5 +18,5 @@ public sealed interface PayloadVerification {
     record UnsignedChunks() implements PayloadVerification {}
 
     /** {@code aws-chunked} with a signature for each chunk and for the trailing headers, if any. */
-    record SignedChunks(ChunkSignatureVerifier verifier, boolean trailing) implements PayloadVerification {}
+    record SignedChunks(SigV4ChunkSignatureVerifier verifier, boolean trailing) implements PayloadVerification {}
 }

@@ -3,8 +3,11 @@ package dev.anvil.signature;
 import dev.anvil.model.crypto.Hashes;
 import java.util.HexFormat;
 
-/** Verifies the chain of chunk signatures in a body, which starts with the signature of the request. */
-final class SigV4ChunkSignatureVerifier implements ChunkSignatureVerifier {
+/**
+ * Verifies the signatures in a signed {@code aws-chunked} body. Each signature covers the previous one, so the calls
+ * must be in the order of the body. Throws SignatureDoesNotMatch.
+ */
+public final class SigV4ChunkSignatureVerifier {
     private static final String SHA256_OF_EMPTY = Hashes.sha256Hex("");
 
     private final SigningKey key;
@@ -17,7 +20,6 @@ final class SigV4ChunkSignatureVerifier implements ChunkSignatureVerifier {
         this.previous = requestSignature.value();
     }
 
-    @Override
     public void verifyChunk(byte[] sha256, String signature) {
         verify(
                 prefix("AWS4-HMAC-SHA256-PAYLOAD") + SHA256_OF_EMPTY + "\n"
@@ -25,8 +27,8 @@ final class SigV4ChunkSignatureVerifier implements ChunkSignatureVerifier {
                 signature);
     }
 
-    @Override
-    public void verifyTrailer(byte[] sha256, String signature) {
+    /** @param sha256 the hash of the trailing headers as they were sent, without their signature */
+public void verifyTrailer(byte[] sha256, String signature) {
         verify(prefix("AWS4-HMAC-SHA256-TRAILER") + HexFormat.of().formatHex(sha256), signature);
     }
 

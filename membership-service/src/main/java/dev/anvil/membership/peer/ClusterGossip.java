@@ -256,7 +256,7 @@ public final class ClusterGossip implements AutoCloseable {
 
     private void step() throws InterruptedException {
         List<NodeEntry> localNodes = roster.localNodes();
-        if (!isAlreadyPublished(localNodes)) {
+        if (!NodeEntry.differOnlyInUse(localNodes, lastPublished)) {
             publishSoon();
         }
         saveIntents(roster.intents());
@@ -302,21 +302,6 @@ public final class ClusterGossip implements AutoCloseable {
         return !startedAt.plus(settings.joinWithin()).isAfter(now);
     }
 
-    /**
-     * Whether the other members know the current state, except for the used bytes, which can wait for the next regular
-     * message.
-     */
-    private boolean isAlreadyPublished(List<NodeEntry> localNodes) {
-        if (localNodes.size() != lastPublished.size()) {
-            return false;
-        }
-        for (int i = 0; i < localNodes.size(); i++) {
-            if (!localNodes.get(i).differsOnlyInUse(lastPublished.get(i))) {
-                return false;
-            }
-        }
-        return true;
-    }
 
     private void publishHeartbeat(List<NodeEntry> localNodes) throws InterruptedException {
         if (!admission.hasMembers()) {

@@ -50,9 +50,6 @@ public record Announcement(
         }
     }
 
-    public Announcement(NodeId node, NodeRole role, String address, String zone, List<DriveView> drives) {
-        this(node, role, address, zone, drives, "", "");
-    }
 
     public Announcement(
             NodeId node,

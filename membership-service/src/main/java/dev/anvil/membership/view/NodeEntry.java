@@ -1,5 +1,6 @@
 package dev.anvil.membership.view;
 
+import java.util.List;
 import dev.anvil.runtime.membership.NodeState;
 import java.time.Instant;
 
@@ -18,5 +19,17 @@ public record NodeEntry(Announcement announcement, NodeState state, Instant sinc
             return other.since.isAfter(since) ? other : this;
         }
         return state.isWorseThan(other.state) ? other : this;
+    }
+
+    public static boolean differOnlyInUse(List<NodeEntry> first, List<NodeEntry> second) {
+        if (first.size() != second.size()) {
+            return false;
+        }
+        for (int i = 0; i < first.size(); i++) {
+            if (!first.get(i).differsOnlyInUse(second.get(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -23,9 +23,6 @@ public record OperatorIntent(NodeId node, RequestedState requestedState, Instant
         }
     }
 
-    public OperatorIntent(NodeId node, RequestedState requestedState, Instant at) {
-        this(node, requestedState, at, Set.of());
-    }
 
     /** The requested state. */
     public enum RequestedState {

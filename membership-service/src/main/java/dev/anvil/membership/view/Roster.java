@@ -111,7 +111,7 @@ final class Roster {
         if (nodes.equals(remoteNodes) && isJoining == joining) {
             return;
         }
-        boolean onlyUsageChanged = isJoining == joining && differOnlyInUse(nodes, remoteNodes);
+        boolean onlyUsageChanged = isJoining == joining && NodeEntry.differOnlyInUse(nodes, remoteNodes);
         List<NodeEntry> before = remoteNodes;
         remoteNodes = List.copyOf(nodes);
         joining = isJoining;
@@ -182,17 +182,6 @@ final class Roster {
                 && other.since().isBefore(ours.since);
     }
 
-    private static boolean differOnlyInUse(List<NodeEntry> first, List<NodeEntry> second) {
-        if (first.size() != second.size()) {
-            return false;
-        }
-        for (int i = 0; i < first.size(); i++) {
-            if (!first.get(i).differsOnlyInUse(second.get(i))) {
-                return false;
-            }
-        }
-        return true;
-    }
 
     /** Returns the nodes that are registered with this member. */
     List<NodeEntry> localNodes() {

@@ -1,5 +1,6 @@
 package dev.anvil.membership.peer;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.libp2p.address.Multiaddr;
@@ -106,7 +107,7 @@ class ClusterGossipIT {
                     Duration.ofSeconds(30));
             host = host(settings.listenAddresses());
             gossip = new ClusterGossip(settings, InstantSource.system(), roster, host, secret, memory, meters);
-            roster.register().announce(new Announcement(node, NodeRole.GATEWAY, "127.0.0.1:1", "", List.of()));
+            roster.register().announce(new Announcement(node, NodeRole.GATEWAY, "127.0.0.1:1", "", List.of(), "", ""));
             gossip.start();
             open.add(gossip);
         }
@@ -117,7 +118,7 @@ class ClusterGossipIT {
 
         /** Returns when the member has processed and stored the request. */
         void request(OperatorIntent.RequestedState requestedState) {
-            roster.addIntent(new OperatorIntent(node, requestedState, Instant.now()));
+            roster.addIntent(new OperatorIntent(node, requestedState, Instant.now(), Set.of()));
             await(() -> {
                 try {
                     Path intents = data.resolve("intents");
@@ -153,16 +154,11 @@ class ClusterGossipIT {
         Participant second = new Participant(OURS, first.gossip.address());
         Participant third = new Participant(OURS, second.gossip.address());
         await(() -> first.upNodes() == 3 && second.upNodes() == 3 && third.upNodes() == 3);
-        third.roster.addIntent(new OperatorIntent(first.node, OperatorIntent.RequestedState.DRAIN, Instant.now()));
+        third.roster.addIntent(new OperatorIntent(first.node, OperatorIntent.RequestedState.DRAIN, Instant.now(), Set.of()));
         await(() -> second.roster.view().count(NodeRole.GATEWAY, NodeState.DRAINING) == 1);
-        third.roster.addIntent(new OperatorIntent(first.node, OperatorIntent.RequestedState.SERVE, Instant.now()));
+        third.roster.addIntent(new OperatorIntent(first.node, OperatorIntent.RequestedState.SERVE, Instant.now(), Set.of()));
         await(() -> first.upNodes() == 3 && second.upNodes() == 3);
-        Announcement drives = new Announcement(
-                NodeId.create(),
-                NodeRole.STORAGE,
-                "127.0.0.1:2",
-                "",
-                List.of(new DriveView(DriveId.create(), 1, 0, true, true)));
+        Announcement drives = new Announcement(NodeId.create(), NodeRole.STORAGE, "127.0.0.1:2", "", List.of(new DriveView(DriveId.create(), 1, 0, true, true)), "", "");
         third.roster.addLost(List.of(new NodeEntry(drives, NodeState.LOST, Instant.now())));
         await(() -> first.roster.view().count(NodeRole.STORAGE, NodeState.LOST) == 1);
         long version = first.roster.view().version();

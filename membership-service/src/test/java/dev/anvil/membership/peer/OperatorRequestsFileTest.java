@@ -23,8 +23,8 @@ class OperatorRequestsFileTest {
     @Test
     void requestsSurviveARestart() {
         List<OperatorIntent> intents = List.of(
-                new OperatorIntent(NodeId.create(), OperatorIntent.RequestedState.DRAIN, WHEN),
-                new OperatorIntent(NodeId.create(), OperatorIntent.RequestedState.SERVE, WHEN.plusMillis(1)),
+                new OperatorIntent(NodeId.create(), OperatorIntent.RequestedState.DRAIN, WHEN, Set.of()),
+                new OperatorIntent(NodeId.create(), OperatorIntent.RequestedState.SERVE, WHEN.plusMillis(1), Set.of()),
                 new OperatorIntent(
                         NodeId.create(),
                         OperatorIntent.RequestedState.DECOMMISSION,

@@ -60,6 +60,6 @@ class ConcurrentRosterTest {
     }
 
     private static Announcement announcement() {
-        return new Announcement(NodeId.create(), NodeRole.GATEWAY, "a:1", "", List.of());
+        return new Announcement(NodeId.create(), NodeRole.GATEWAY, "a:1", "", List.of(), "", "");
     }
 }

@@ -61,7 +61,7 @@ class RosterTest {
         assertThat(only()).isEqualTo(new NodeEntry(storage("a:1", drive), NodeState.SUSPECT, at(3)));
         roster.tick(at(10));
         assertThat(only()).isEqualTo(new NodeEntry(storage("a:1", drive), NodeState.DOWN, at(10)));
-        roster.announce(second, new Announcement(NodeId.create(), NodeRole.GATEWAY, "g:1", "", List.of()), at(0));
+        roster.announce(second, new Announcement(NodeId.create(), NodeRole.GATEWAY, "g:1", "", List.of(), "", ""), at(0));
         roster.tick(at(599));
         assertThat(roster.view().members()).extracting(NodeEntry::state).containsOnly(NodeState.DOWN);
         roster.tick(at(600));
@@ -132,7 +132,7 @@ class RosterTest {
     void nodesOfALostMemberAreLostToo() {
         NodeEntry down = new NodeEntry(storage("a:1", drive), NodeState.DOWN, at(1));
         NodeEntry gateway = new NodeEntry(
-                new Announcement(NodeId.create(), NodeRole.GATEWAY, "a:2", "", List.of()), NodeState.DOWN, at(1));
+                new Announcement(NodeId.create(), NodeRole.GATEWAY, "a:2", "", List.of(), "", ""), NodeState.DOWN, at(1));
         roster.updateRemoteNodes(List.of(down, gateway), false, at(2));
         roster.updateRemoteNodes(List.of(), false, at(602));
         assertThat(only()).isEqualTo(new NodeEntry(storage("a:1", drive), NodeState.LOST, at(602)));
@@ -144,7 +144,7 @@ class RosterTest {
     @Test
     void lostNodeIsRemovedWhenItsDrivesWereMoved() {
         lose(roster);
-        Announcement heir = new Announcement(NodeId.create(), NodeRole.STORAGE, "b:1", "", List.of(drive));
+        Announcement heir = new Announcement(NodeId.create(), NodeRole.STORAGE, "b:1", "", List.of(drive), "", "");
         roster.announce(second, heir, at(700));
         assertThat(only()).isEqualTo(new NodeEntry(heir, NodeState.UP, at(700)));
     }
@@ -189,7 +189,7 @@ class RosterTest {
 
     @Test
     void viewContainsNodesOfOtherMembers() {
-        Announcement elsewhere = new Announcement(NodeId.create(), NodeRole.STORAGE, "c:1", "", List.of(other));
+        Announcement elsewhere = new Announcement(NodeId.create(), NodeRole.STORAGE, "c:1", "", List.of(other), "", "");
         roster.announce(first, storage("a:1", drive), at(0));
         long version = roster.version();
 
@@ -211,7 +211,7 @@ class RosterTest {
                 .isInstanceOfSatisfying(
                         AnnouncementRefusedException.class,
                         e -> assertThat(e.reason()).isEqualTo(Reason.CLAIMED_TWICE));
-        Announcement thief = new Announcement(NodeId.create(), NodeRole.STORAGE, "b:1", "", List.of(drive));
+        Announcement thief = new Announcement(NodeId.create(), NodeRole.STORAGE, "b:1", "", List.of(drive), "", "");
         assertThatThrownBy(() -> roster.announce(first, thief, at(1))).isInstanceOf(AnnouncementRefusedException.class);
         roster.announce(first, storage("a:1", drive), at(1));
         assertThat(only().since()).isEqualTo(at(1));
@@ -235,7 +235,7 @@ class RosterTest {
 
     @Test
     void viewContainsEachDriveOnce() {
-        Announcement before = new Announcement(NodeId.create(), NodeRole.STORAGE, "c:1", "", List.of(drive, other));
+        Announcement before = new Announcement(NodeId.create(), NodeRole.STORAGE, "c:1", "", List.of(drive, other), "", "");
         roster.updateRemoteNodes(List.of(new NodeEntry(before, NodeState.DOWN, at(1))), false, at(1));
         roster.announce(first, storage("a:1", drive), at(2));
 
@@ -247,20 +247,20 @@ class RosterTest {
     @Test
     void latestRequestOfAnOperatorApplies() {
         roster.announce(first, storage("a:1", drive), at(1));
-        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.DRAIN, at(2)), at(2));
+        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.DRAIN, at(2), Set.of()), at(2));
         assertThat(only()).isEqualTo(new NodeEntry(storage("a:1", drive), NodeState.DRAINING, at(2)));
 
-        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.DECOMMISSION, at(1)), at(3));
+        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.DECOMMISSION, at(1), Set.of()), at(3));
         assertThat(only().state()).isEqualTo(NodeState.DRAINING);
         roster.disconnected(first, at(4));
         assertThat(only().state()).isEqualTo(NodeState.SUSPECT);
-        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.DECOMMISSION, at(5)), at(5));
+        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.DECOMMISSION, at(5), Set.of()), at(5));
         assertThat(only().state()).isEqualTo(NodeState.DECOMMISSIONED);
         roster.announce(second, storage("a:1", drive), at(6));
-        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.SERVE, at(6)), at(6));
+        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.SERVE, at(6), Set.of()), at(6));
         assertThat(only().state()).isEqualTo(NodeState.UP);
         assertThat(roster.intents())
-                .containsExactly(new OperatorIntent(node, OperatorIntent.RequestedState.SERVE, at(6)));
+                .containsExactly(new OperatorIntent(node, OperatorIntent.RequestedState.SERVE, at(6), Set.of()));
     }
 
     @Test
@@ -274,7 +274,7 @@ class RosterTest {
         assertThat(roster.view().members()).isEmpty();
         assertThat(roster.view().givenUp()).containsExactly(drive.id());
 
-        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.SERVE, at(100_001)), at(100_001));
+        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.SERVE, at(100_001), Set.of()), at(100_001));
         assertThat(roster.view().givenUp()).isEmpty();
     }
 
@@ -319,7 +319,7 @@ class RosterTest {
     @Test
     void refusesADriveInTwoNodes() {
         roster.announce(first, storage("a:1", drive), at(0));
-        var other = new Announcement(NodeId.create(), NodeRole.STORAGE, "b:1", "", List.of(drive));
+        var other = new Announcement(NodeId.create(), NodeRole.STORAGE, "b:1", "", List.of(drive), "", "");
 
         assertThatThrownBy(() -> roster.announce(second, other, at(1)))
                 .isInstanceOf(AnnouncementRefusedException.class)
@@ -330,7 +330,7 @@ class RosterTest {
     @Test
     void missingDriveBelongsToTheNodeThatServesIt() {
         DriveView missed = new DriveView(drive.id(), 0, 0, false, false);
-        Announcement old = new Announcement(NodeId.create(), NodeRole.STORAGE, "b:1", "", List.of(missed, other));
+        Announcement old = new Announcement(NodeId.create(), NodeRole.STORAGE, "b:1", "", List.of(missed, other), "", "");
         roster.announce(first, old, at(0));
         assertThat(only().announcement().drives()).containsExactly(missed, other);
 
@@ -359,7 +359,7 @@ class RosterTest {
         assertThat(only().announcement().address()).isEqualTo("b:1");
 
         // The node was silent for long enough, although the timer did not run.
-        var other = new Announcement(NodeId.create(), NodeRole.STORAGE, "c:1", "", List.of(drive));
+        var other = new Announcement(NodeId.create(), NodeRole.STORAGE, "c:1", "", List.of(drive), "", "");
         roster.announce(new RegistrationId(3), other, at(5));
         assertThat(roster.view().members())
                 .flatExtracting(member -> member.announcement().drives())
@@ -424,7 +424,7 @@ class RosterTest {
         for (int i = 0; i < Roster.MAX_MEMBERS; i++) {
             roster.announce(
                     new RegistrationId(i),
-                    new Announcement(NodeId.create(), NodeRole.GATEWAY, "a:" + i, "", List.of()),
+                    new Announcement(NodeId.create(), NodeRole.GATEWAY, "a:" + i, "", List.of(), "", ""),
                     at(i % 2));
         }
 
@@ -472,7 +472,7 @@ class RosterTest {
 
     private void announceAny(RegistrationId session, NodeId id, int address, Instant now) {
         try {
-            roster.announce(session, new Announcement(id, NodeRole.STORAGE, "h:" + address, "", List.of()), now);
+            roster.announce(session, new Announcement(id, NodeRole.STORAGE, "h:" + address, "", List.of(), "", ""), now);
         } catch (AnnouncementRefusedException expected) {
             assertThat(expected).hasMessageContaining(id.toString());
         }
@@ -488,7 +488,7 @@ class RosterTest {
     }
 
     private Announcement storage(String address, DriveView... drives) {
-        return new Announcement(node, NodeRole.STORAGE, address, "", List.of(drives));
+        return new Announcement(node, NodeRole.STORAGE, address, "", List.of(drives), "", "");
     }
 
     private Instant at(int second) {

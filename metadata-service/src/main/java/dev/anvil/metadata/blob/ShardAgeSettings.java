@@ -1,5 +1,6 @@
 package dev.anvil.metadata.blob;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -21,21 +22,10 @@ public record ShardAgeSettings(
     static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(15);
 
     void validate() {
-        if (commitAge.isNegative() || commitAge.isZero()) {
-            throw new InvalidSettingException(
-                    "ANVIL_COMMIT_AGE", commitAge.toString(), "choose a duration such as 24h");
-        }
-        if (sweepAge.compareTo(commitAge) <= 0) {
-            throw new InvalidSettingException(
-                    "ANVIL_SWEEP_AGE",
-                    sweepAge.toString(),
-                    "choose a duration longer than ANVIL_COMMIT_AGE (" + commitAge
+throwIf(commitAge.isNegative() || commitAge.isZero(), "ANVIL_COMMIT_AGE", commitAge, "choose a duration such as 24h");
+throwIf(sweepAge.compareTo(commitAge) <= 0, "ANVIL_SWEEP_AGE", sweepAge, "choose a duration longer than ANVIL_COMMIT_AGE (" + commitAge
                             + "), otherwise the sweep would delete shards that a commit may still refer to");
-        }
-        if (reclaimDelay.isNegative()) {
-            throw new InvalidSettingException(
-                    "ANVIL_RECLAIM_DELAY", reclaimDelay.toString(), "choose a duration such as 30s");
-        }
+throwIf(reclaimDelay.isNegative(), "ANVIL_RECLAIM_DELAY", reclaimDelay, "choose a duration such as 30s");
     }
 
     /** Returns how long commits are remembered. A commit that is repeated after that is refused because of its age. */

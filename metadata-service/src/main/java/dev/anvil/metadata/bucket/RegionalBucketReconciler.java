@@ -112,7 +112,7 @@ final class RegionalBucketReconciler implements ServerCheck {
         RegionalDatabase regional = new RegionalDatabase(
                 JdbcClient.create(source), new TransactionTemplate(new JdbcTransactionManager(source)));
         String server =
-                regional.statement(jdbc -> jdbc.sql(SERVER).query(String.class).single());
+                regional.value(String.class, SERVER);
         if (server.equals(comparedServer)) {
             return true;
         }
@@ -201,10 +201,7 @@ final class RegionalBucketReconciler implements ServerCheck {
                 RegionalBucket former = known.get(bucket.id());
                 boolean replicated = former != null && former.state().replicated();
                 if (bucket.state().replicated() && !replicated) {
-                    boolean _ = regional.statement(jdbc -> jdbc.sql("select start_replication(?)")
-                            .param(bucket.id())
-                            .query(Boolean.class)
-                            .single());
+                    regional.call("select start_replication(?)", bucket.id());
                 } else if (!bucket.state().replicated() && replicated) {
                     regional.stopReplication(bucket.id());
                 }

@@ -86,12 +86,7 @@ public final class RegionalBucketRows implements RegionalBuckets {
 
     @Override
     public void setNotifications(BucketId bucket, BucketName name, @Nullable String notifications) {
-        int _ = database.statement(jdbc -> jdbc.sql(
-                        "update bucket set name = :name, notifications = :notifications where bucket_id = :bucket")
-                .param("name", name.value())
-                .param("notifications", notifications)
-                .param("bucket", bucket.value())
-                .update());
+        database.update("update bucket set name = ?, notifications = ? where bucket_id = ?", name.value(), notifications, bucket.value());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.multipart;
 
+import java.nio.ByteBuffer;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.checksum.XxHash;
@@ -40,12 +41,9 @@ final class MultipartChecksum {
     }
 
     private static StoredChecksum composite(Checksum.Algorithm algorithm, List<Part> parts) {
-        byte[] concatenated = new byte[parts.size() * algorithm.length()];
-        for (int i = 0; i < parts.size(); i++) {
-            byte[] checksum =
-                    find(algorithm, parts.get(i).checksums()).orElseThrow().bytes();
-            System.arraycopy(checksum, 0, concatenated, i * algorithm.length(), checksum.length);
-        }
+        ByteBuffer all = ByteBuffer.allocate(parts.size() * algorithm.length());
+parts.forEach(part -> all.put(find(algorithm, part.checksums()).orElseThrow().bytes()));
+byte[] concatenated = all.array();
         byte[] value = switch (algorithm) {
             case SHA1 -> Hashes.digest("SHA-1").digest(concatenated);
             case SHA256 -> Hashes.digest("SHA-256").digest(concatenated);

@@ -68,10 +68,7 @@ public final class UploadCompletions {
             throw RefusalReason.WRONG_SIZE.failure("the parts have " + size + " bytes, not "
                     + completion.size().getAsLong());
         }
-        Map<String, @Nullable Object> parameters = new HashMap<>();
-        parameters.put("bucket", completion.upload().bucket().value());
-        parameters.put("key", completion.upload().key().value());
-        parameters.put("upload", completion.upload().id().value());
+        Map<String, @Nullable Object> parameters = UploadRowMapper.parameters(completion.upload());
         parameters.put("id", id.value());
         parameters.put("parts", parts.stream().map(Part::number).toArray(Integer[]::new));
         parameters.put("size", size);

@@ -1,5 +1,8 @@
 package dev.anvil.metadata.multipart;
 
+import java.util.Map;
+import java.util.HashMap;
+import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.catalogue.listing.UploadId;
 import dev.anvil.catalogue.multipart.Part;
@@ -48,4 +51,9 @@ final class UploadRowMapper {
                 row.getObject("modified", OffsetDateTime.class).toInstant(),
                 ObjectMetadataJsonCodec.checksums(row.getString("checksums")));
     }
+
+/** Returns the parameters bucket, key and upload. */
+static Map<String, @Nullable Object> parameters(UploadRef upload) {
+return new HashMap<>(Map.of("bucket", upload.bucket().value(), "key", upload.key().value(), "upload", upload.id().value()));
+}
 }

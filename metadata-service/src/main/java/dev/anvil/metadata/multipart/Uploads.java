@@ -101,10 +101,7 @@ public final class Uploads {
     public Instant commitPart(PartCommit commit) {
         StoredContent content = commit.content();
         BlobSqlParameters.requireDurable(content.blob());
-        Map<String, @Nullable Object> parameters = new HashMap<>();
-        parameters.put("bucket", commit.upload().bucket().value());
-        parameters.put("key", commit.upload().key().value());
-        parameters.put("upload", commit.upload().id().value());
+        Map<String, @Nullable Object> parameters = UploadRowMapper.parameters(commit.upload());
         parameters.put("part", commit.number());
         parameters.put("size", content.size());
         parameters.put("etag", content.etag().value());
@@ -127,13 +124,10 @@ public final class Uploads {
     public PartPage parts(UploadRef upload, int after, int limit) {
         PageLimit.require(limit);
         Upload found = lookUp(upload);
-        List<Part> parts = database.statement(jdbc -> jdbc.sql("""
+        List<Part> parts = database.list(UploadRowMapper::part, """
                                 select part_number, size, etag, modified, checksums from upload_part
                                 where bucket_id = ? and upload_id = ? and part_number > ?
-                                order by part_number limit ?""")
-                .params(upload.bucket().value(), upload.id().value(), after, limit + 1)
-                .query(UploadRowMapper::part)
-                .list());
+                                order by part_number limit ?""", upload.bucket().value(), upload.id().value(), after, limit + 1);
         return new PartPage(found, parts.subList(0, Math.min(parts.size(), limit)), parts.size() > limit);
     }
 
@@ -164,10 +158,7 @@ public final class Uploads {
 
     /** Idempotent. */
     public void abort(UploadRef upload) {
-        Map<String, @Nullable Object> parameters = new HashMap<>();
-        parameters.put("bucket", upload.bucket().value());
-        parameters.put("key", upload.key().value());
-        parameters.put("upload", upload.id().value());
+        Map<String, @Nullable Object> parameters = UploadRowMapper.parameters(upload);
         blobs.putAgeLimits(parameters);
         String outcome = database.changeKey(
                 new ChangedKey(upload.bucket(), upload.key()),

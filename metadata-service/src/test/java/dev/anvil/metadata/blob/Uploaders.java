@@ -52,7 +52,7 @@ final class Uploaders {
                 state.bucket(),
                 key,
                 uploads()
-                        .create(new NewUpload(state.bucket(), key, ObjectAttributes.NONE, null, false, null))
+                        .create(new NewUpload(state.bucket(), key, ObjectAttributes.NONE, null, false, null, null))
                         .id());
         begun.add(upload);
         part(rest, upload);
@@ -101,14 +101,7 @@ final class Uploaders {
         if (parts.isEmpty()) {
             return;
         }
-        UploadCompletion completion = new UploadCompletion(
-                upload,
-                RegionalCatalogue.versionId(),
-                parts,
-                Preconditions.NONE,
-                List.of(),
-                OptionalLong.empty(),
-                null);
+        UploadCompletion completion = new UploadCompletion(upload, RegionalCatalogue.versionId(), parts, Preconditions.NONE, List.of(), OptionalLong.empty(), null, null);
         Step send = _ -> SimulationState.allowRefusal(() -> send(completion), "NO_SUCH_UPLOAD", "INVALID_PART");
         rest.add(send);
         if (state.random().nextInt(3) == 0) {

@@ -195,14 +195,7 @@ class MultipartIT {
         refused("INVALID_PART", () -> complete(2, 4));
         refused(
                 "INVALID_PART",
-                () -> CATALOGUE.completions.complete(new UploadCompletion(
-                        upload,
-                        versionId(),
-                        List.of(new CompletedPart(2, etag("other"), List.of())),
-                        Preconditions.NONE,
-                        List.of(),
-                        OptionalLong.empty(),
-                        null)));
+                () -> CATALOGUE.completions.complete(new UploadCompletion(upload, versionId(), List.of(new CompletedPart(2, etag("other"), List.of())), Preconditions.NONE, List.of(), OptionalLong.empty(), null, null)));
         refused("PART_TOO_SMALL", () -> complete(1, 2));
         complete(2, 3);
     }
@@ -223,14 +216,7 @@ class MultipartIT {
     }
 
     private CommittedVersion completeWithSize(long size) {
-        return CATALOGUE.completions.complete(new UploadCompletion(
-                upload,
-                versionId(),
-                List.of(new CompletedPart(1, etag(1), List.of())),
-                Preconditions.NONE,
-                List.of(),
-                OptionalLong.of(size),
-                null));
+        return CATALOGUE.completions.complete(new UploadCompletion(upload, versionId(), List.of(new CompletedPart(1, etag(1), List.of())), Preconditions.NONE, List.of(), OptionalLong.of(size), null, null));
     }
 
     @Test
@@ -299,7 +285,7 @@ class MultipartIT {
     @Test
     void completionVerifiesTheChecksumsOfPartsAndObject() {
         Upload begun = CATALOGUE.uploads.create(
-                new NewUpload(bucket, new ObjectKey("sum"), ATTRIBUTES, Checksum.Algorithm.CRC32C, true, null));
+                new NewUpload(bucket, new ObjectKey("sum"), ATTRIBUTES, Checksum.Algorithm.CRC32C, true, null, null));
         UploadRef ref = new UploadRef(bucket, new ObjectKey("sum"), begun.id());
         byte[] crc = CombinedCrc.over(Checksum.Algorithm.CRC32C, new byte[] {1, 2, 3});
         StoredChecksum right = StoredChecksum.ofFullObject(new Checksum(Checksum.Algorithm.CRC32C, crc));
@@ -445,7 +431,7 @@ class MultipartIT {
 
     private static UploadRef begin(BucketId bucket, String key) {
         Upload begun =
-                CATALOGUE.uploads.create(new NewUpload(bucket, new ObjectKey(key), ATTRIBUTES, null, false, null));
+                CATALOGUE.uploads.create(new NewUpload(bucket, new ObjectKey(key), ATTRIBUTES, null, false, null, null));
         UploadRef ref = new UploadRef(bucket, new ObjectKey(key), begun.id());
         assertThat(CATALOGUE.uploads.lookUp(ref)).isEqualTo(begun);
         return ref;
@@ -471,19 +457,12 @@ class MultipartIT {
             parts.add(new CompletedPart(number, etag(number), List.of()));
         }
         return CATALOGUE.completions.complete(
-                new UploadCompletion(upload, versionId(), parts, preconditions, List.of(), OptionalLong.empty(), null));
+                new UploadCompletion(upload, versionId(), parts, preconditions, List.of(), OptionalLong.empty(), null, null));
     }
 
     private static UploadCompletion sum(UploadRef ref, List<StoredChecksum> part, List<StoredChecksum> whole) {
-        return new UploadCompletion(
-                ref,
-                versionId(),
-                List.of(new CompletedPart(
-                        1, etag(1), part.stream().map(StoredChecksum::checksum).toList())),
-                Preconditions.NONE,
-                whole,
-                OptionalLong.empty(),
-                null);
+        return new UploadCompletion(ref, versionId(), List.of(new CompletedPart(
+                        1, etag(1), part.stream().map(StoredChecksum::checksum).toList())), Preconditions.NONE, whole, OptionalLong.empty(), null, null);
     }
 
     private static List<String> walk(BucketId bucket, String delimiter, int limit) {

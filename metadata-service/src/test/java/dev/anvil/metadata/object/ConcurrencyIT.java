@@ -228,7 +228,7 @@ class ConcurrencyIT {
 
         private void upload(BucketId bucket, String key) {
             Upload upload = catalogue.uploads.create(
-                    new NewUpload(bucket, new ObjectKey(key), ObjectAttributes.NONE, null, false, null));
+                    new NewUpload(bucket, new ObjectKey(key), ObjectAttributes.NONE, null, false, null, null));
             UploadRef ref = new UploadRef(bucket, new ObjectKey(key), upload.id());
             List<CompletedPart> parts = new ArrayList<>();
             for (int part = 1; part <= 4; part++) {
@@ -245,14 +245,7 @@ class ConcurrencyIT {
             if (random.nextInt(4) == 0) {
                 catalogue.uploads.abort(ref);
             } else {
-                UploadCompletion completion = new UploadCompletion(
-                        ref,
-                        RegionalCatalogue.versionId(),
-                        parts,
-                        Preconditions.NONE,
-                        List.of(),
-                        OptionalLong.empty(),
-                        null);
+                UploadCompletion completion = new UploadCompletion(ref, RegionalCatalogue.versionId(), parts, Preconditions.NONE, List.of(), OptionalLong.empty(), null, null);
                 CommittedVersion first = catalogue.completions.complete(completion);
                 assertThat(catalogue.completions.complete(completion)).isEqualTo(first);
             }

@@ -44,14 +44,7 @@ final class ObjectRetentionAndHoldsIT {
         ObjectCommit plain = commit(bucket, "k", 1);
         return CATALOGUE
                 .commits
-                .commit(new ObjectCommit(
-                        plain.bucket(),
-                        plain.key(),
-                        plain.version(),
-                        plain.content(),
-                        ObjectAttributes.NONE.with(guards),
-                        plain.preconditions(),
-                        null))
+                .commit(new ObjectCommit(plain.bucket(), plain.key(), plain.version(), plain.content(), ObjectAttributes.NONE.with(guards), plain.preconditions(), null, null))
                 .version();
     }
 
@@ -147,7 +140,7 @@ final class ObjectRetentionAndHoldsIT {
         VersionProtection guards = new VersionProtection(
                 new Retention(RetentionMode.GOVERNANCE, later), null, new Encryption.CustomerKey("salt", "check"));
         Upload upload = CATALOGUE.uploads.create(
-                new NewUpload(bucket, KEY, ObjectAttributes.NONE.with(guards), null, false, null));
+                new NewUpload(bucket, KEY, ObjectAttributes.NONE.with(guards), null, false, null, null));
         assertThat(CATALOGUE
                         .uploads
                         .lookUp(new UploadRef(bucket, KEY, upload.id()))

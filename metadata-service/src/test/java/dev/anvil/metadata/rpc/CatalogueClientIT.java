@@ -88,8 +88,7 @@ class CatalogueClientIT {
                 .with(new VersionProtection(retention, false, new Encryption.CustomerKey("salt", "check")))
                 .withAcl("{}");
         StoredContent content = content(100);
-        CommittedVersion committed = objects.commit(new ObjectCommit(
-                bucket, KEY, RegionalCatalogue.versionId(), content, attributes, Preconditions.NONE, null));
+        CommittedVersion committed = objects.commit(new ObjectCommit(bucket, KEY, RegionalCatalogue.versionId(), content, attributes, Preconditions.NONE, null, null));
 
         ObjectVersion found = (ObjectVersion) objects.lookUp(bucket, KEY, null, ByteSelection.ALL);
         assertThat(found.attributes()).isEqualTo(attributes);
@@ -116,7 +115,7 @@ class CatalogueClientIT {
 
     @Test
     void storesUploads() {
-        Upload upload = uploads.create(new NewUpload(bucket, KEY, ObjectAttributes.NONE, null, false, null));
+        Upload upload = uploads.create(new NewUpload(bucket, KEY, ObjectAttributes.NONE, null, false, null, null));
         UploadRef reference = new UploadRef(bucket, KEY, upload.id());
         assertThat(uploads.lookUp(reference)).isEqualTo(upload);
         uploads.commitPart(new PartCommit(reference, 1, content(PART_BYTES)));
@@ -124,14 +123,7 @@ class CatalogueClientIT {
         List<CompletedPart> parts = uploads.listParts(reference, 0, 10).parts().stream()
                 .map(part -> new CompletedPart(part.number(), part.etag(), List.of()))
                 .toList();
-        CommittedVersion committed = uploads.complete(new UploadCompletion(
-                reference,
-                RegionalCatalogue.versionId(),
-                parts,
-                Preconditions.NONE,
-                List.of(),
-                OptionalLong.of(PART_BYTES + 7),
-                null));
+        CommittedVersion committed = uploads.complete(new UploadCompletion(reference, RegionalCatalogue.versionId(), parts, Preconditions.NONE, List.of(), OptionalLong.of(PART_BYTES + 7), null, null));
         assertThat(committed.size()).isEqualTo(PART_BYTES + 7);
         assertThat(objects.parts(bucket, KEY, null, 0, 10).parts()).hasSize(2);
     }

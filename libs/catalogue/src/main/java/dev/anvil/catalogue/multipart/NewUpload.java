@@ -19,15 +19,4 @@ public record NewUpload(
         ObjectAttributes attributes,
         Checksum.@Nullable Algorithm checksumAlgorithm,
         boolean fullObjectChecksum,
-        @Nullable AppId initiatedBy,
-        @Nullable OriginalVersion original) {
-    public NewUpload(
-            BucketId bucket,
-            ObjectKey key,
-            ObjectAttributes attributes,
-            Checksum.@Nullable Algorithm checksumAlgorithm,
-            boolean fullObjectChecksum,
-            @Nullable AppId initiatedBy) {
-        this(bucket, key, attributes, checksumAlgorithm, fullObjectChecksum, initiatedBy, null);
-    }
 }

@@ -22,18 +22,6 @@ public record UploadCompletion(
         Preconditions preconditions,
         List<StoredChecksum> checksums,
         OptionalLong size,
-        @Nullable AppId writtenBy,
-        @Nullable Instant originalModified) {
-    public UploadCompletion(
-            UploadRef upload,
-            VersionId version,
-            List<CompletedPart> parts,
-            Preconditions preconditions,
-            List<StoredChecksum> checksums,
-            OptionalLong size,
-            @Nullable AppId writtenBy) {
-        this(upload, version, parts, preconditions, checksums, size, writtenBy, null);
-    }
 
     public UploadCompletion {
         parts = List.copyOf(parts);

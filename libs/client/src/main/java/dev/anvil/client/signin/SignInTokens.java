@@ -1,5 +1,6 @@
 package dev.anvil.client.signin;
 
+import dev.anvil.client.Json;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
@@ -23,9 +24,8 @@ public record SignInTokens(String idToken, String refreshToken) {
         String[] parts = idToken.split("\\.", -1);
         if (parts.length == 3) {
             try {
-                JsonObject claims = JsonParser.parseString(
-                                new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8))
-                        .getAsJsonObject();
+                JsonObject claims = Json.parseObject(
+                                new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8));
                 for (String claim : new String[] {"preferred_username", "email", "sub"}) {
                     JsonElement value = claims.get(claim);
                     if (value != null
@@ -35,7 +35,7 @@ public record SignInTokens(String idToken, String refreshToken) {
                         return name.substring(0, Math.min(name.length(), MAX_NAME_CHARACTERS));
                     }
                 }
-            } catch (IllegalArgumentException | IllegalStateException | JsonParseException _) {
+            } catch (IllegalArgumentException _) {
                 return "anvil-login";
             }
         }

@@ -1,5 +1,6 @@
 package dev.anvil.libp2p.exchange;
 
+import io.netty.buffer.ByteBufUtil;
 import dev.anvil.libp2p.wire.FrameEncoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -18,7 +19,7 @@ final class ExchangeReplyReader extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
-        reply.complete(FrameEncoder.bytes(frame));
+        reply.complete(ByteBufUtil.getBytes(frame));
     }
 
     @Override

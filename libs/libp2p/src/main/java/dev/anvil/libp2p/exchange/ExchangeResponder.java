@@ -1,5 +1,6 @@
 package dev.anvil.libp2p.exchange;
 
+import io.netty.buffer.ByteBufUtil;
 import dev.anvil.libp2p.hostkey.PeerId;
 import dev.anvil.libp2p.wire.FrameEncoder;
 import io.netty.buffer.ByteBuf;
@@ -49,7 +50,7 @@ final class ExchangeResponder extends SimpleChannelInboundHandler<ByteBuf> {
             return;
         }
         requestReceived = true;
-        byte[] request = FrameEncoder.bytes(frame);
+        byte[] request = ByteBufUtil.getBytes(frame);
         QuicStreamChannel stream = (QuicStreamChannel) context.channel();
         Thread.ofVirtual().name("libp2p-exchange").start(() -> respond(stream, request));
     }

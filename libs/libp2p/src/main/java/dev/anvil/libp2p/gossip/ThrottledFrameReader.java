@@ -1,5 +1,6 @@
 package dev.anvil.libp2p.gossip;
 
+import io.netty.buffer.ByteBufUtil;
 import dev.anvil.libp2p.wire.FrameEncoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -56,9 +57,9 @@ final class ThrottledFrameReader extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
         if (admitted) {
-            process(context, FrameEncoder.bytes(frame));
+            process(context, ByteBufUtil.getBytes(frame));
         } else {
-            earlyFrames.add(FrameEncoder.bytes(frame));
+            earlyFrames.add(ByteBufUtil.getBytes(frame));
         }
     }
 

@@ -3,7 +3,6 @@ package dev.anvil.libp2p.host;
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.libp2p.hostkey.PeerId;
-import dev.anvil.libp2p.identify.HostDescription;
 import dev.anvil.libp2p.identify.Identify;
 import dev.anvil.libp2p.ping.Ping;
 import dev.anvil.libp2p.tls.QuicSslContextProvider;
@@ -33,7 +32,6 @@ import org.slf4j.LoggerFactory;
 public final class Host implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Host.class);
 
-    private static final String PROTOCOL_VERSION = "ipfs/0.1.0";
     /** Enough for 1,000 peers with two addresses each. */
     private static final int MAX_PERSISTENT_CONNECTIONS = 2_500;
 
@@ -72,8 +70,9 @@ public final class Host implements AutoCloseable {
         this.dialer = new Dialer(key.peerId(), transport, settings.limits(), connections, resolver);
         this.keepAlive = new KeepAlive(connections::all, settings.limits().idleTimeout());
         Ping.register(protocols);
-        Identify.register(protocols, this::describeTo);
-        events.add(new RedialTrigger(persistentConnections));
+        Identify.register(protocols, key.publicKey(), settings.agent(), this::addresses);
+        // Persistent connections dial again at once when a peer is lost.
+events.add((_, _) -> persistentConnections.forEach(PersistentConnection::connectionsChanged));
     }
 
     /** Starts to listen on all addresses. Fails if one of them is not available. */
@@ -109,15 +108,6 @@ public final class Host implements AutoCloseable {
         return bound.stream().flatMap(WildcardAddresses::dialable).distinct().toList();
     }
 
-    private HostDescription describeTo(Connection connection) {
-        return new HostDescription(
-                key.publicKey(),
-                PROTOCOL_VERSION,
-                settings.agent(),
-                addresses(),
-                List.copyOf(protocols.names()),
-                Multiaddr.of(connection.remoteAddress()));
-    }
 
     /** Registers a handler for streams that peers open with this protocol. */
     public void addStreamHandler(String protocol, int maxStreamsPerConnection, StreamHandler handler) {

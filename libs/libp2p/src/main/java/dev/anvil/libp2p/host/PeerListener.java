@@ -8,7 +8,7 @@ import dev.anvil.libp2p.hostkey.PeerId;
  */
 public interface PeerListener {
     /** Called when the first connection to a peer is established. */
-    void connected(PeerId peer);
+    default void connected(PeerId peer) {}
 
     /** Called when the last connection to a peer is lost. */
     void disconnected(PeerId peer, String reason);

@@ -1,5 +1,11 @@
 package dev.anvil.libp2p.identify;
 
+import java.util.List;
+import java.util.function.Supplier;
+import com.google.protobuf.ByteString;
+import dev.anvil.libp2p.address.Multiaddr;
+import dev.anvil.libp2p.hostkey.PublicKey;
+import dev.anvil.libp2p.wire.pb.IdentifyMessage;
 import dev.anvil.libp2p.transport.Connection;
 import dev.anvil.libp2p.transport.ProtocolRegistry;
 import dev.anvil.libp2p.wire.FrameEncoder;
@@ -13,7 +19,8 @@ public final class Identify {
     /** Peers use this protocol to announce changes of their description. It is accepted and ignored. */
     public static final String PUSH_PROTOCOL = "/ipfs/id/push/1.0.0";
 
-    private static final int MAX_STREAMS = 2;
+    private static final String PROTOCOL_VERSION = "ipfs/0.1.0";
+private static final int MAX_STREAMS = 2;
 
     private Identify() {}
 
@@ -21,10 +28,12 @@ public final class Identify {
      * Registers the handler that answers with this host's description, which contains the peer's address as seen by
      * this host.
      */
-    public static void register(ProtocolRegistry protocols, Function<Connection, HostDescription> description) {
+    public static void register(ProtocolRegistry protocols, PublicKey key, String agent, Supplier<List<Multiaddr>> addresses) {
         protocols.add(PROTOCOL, MAX_STREAMS, (connection, _, stream) -> {
             stream.pipeline().addLast(new InboundDataDiscardHandler());
-            writeMessage(stream, description.apply(connection).encode());
+            IdentifyMessage.Builder message = IdentifyMessage.newBuilder().setPublicKey(ByteString.copyFrom(key.encoded())).setProtocolVersion(PROTOCOL_VERSION).setAgentVersion(agent).addAllProtocols(protocols.names()).setObservedAddr(ByteString.copyFrom(Multiaddr.of(connection.remoteAddress()).encode()));
+for (Multiaddr address : addresses.get()) { message.addListenAddrs(ByteString.copyFrom(address.withoutPeer().encode())); }
+writeMessage(stream, message.build().toByteArray());
         });
         protocols.add(
                 PUSH_PROTOCOL,

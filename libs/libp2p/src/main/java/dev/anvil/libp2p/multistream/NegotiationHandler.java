@@ -1,5 +1,6 @@
 package dev.anvil.libp2p.multistream;
 
+import java.util.function.Consumer;
 import dev.anvil.libp2p.wire.FrameEncoder;
 import dev.anvil.libp2p.wire.MalformedWireException;
 import dev.anvil.libp2p.wire.Varint;
@@ -27,12 +28,15 @@ abstract class NegotiationHandler extends ByteToMessageDecoder {
     private static final int MAX_LINE_BYTES = 1024;
 
     private final Duration timeout;
+private final Consumer<String> installer;
     private boolean started;
     private boolean protocolConfirmed;
     private boolean done;
     private @Nullable Future<?> deadline;
 
-    NegotiationHandler(Duration timeout) {
+    /** @param installer adds the handlers of the protocol that was agreed */
+NegotiationHandler(Duration timeout, Consumer<String> installer) {
+this.installer = installer;
         this.timeout = timeout;
     }
 
@@ -44,8 +48,6 @@ abstract class NegotiationHandler extends ByteToMessageDecoder {
 
     abstract void failed(Throwable cause);
 
-    /** Adds the handlers of the protocol, which then receive the remaining bytes. */
-    abstract void install(String protocol);
 
     static void writeLine(ChannelHandlerContext context, String line) {
         context.write(FrameEncoder.ofLine(context.alloc(), line));
@@ -54,7 +56,7 @@ abstract class NegotiationHandler extends ByteToMessageDecoder {
     final void agreed(ChannelHandlerContext context, String protocol) {
         end();
         context.flush();
-        install(protocol);
+        installer.accept(protocol);
         context.pipeline().remove(this);
     }
 

@@ -8,15 +8,13 @@ import java.util.function.Consumer;
 /** The side that opened the stream. Proposes its protocols one after the other. */
 public final class ProtocolProposer extends NegotiationHandler {
     private final List<String> protocols;
-    private final Consumer<String> installer;
     private final Consumer<Throwable> failureHandler;
     private int proposed;
 
     public ProtocolProposer(
             List<String> protocols, Duration timeout, Consumer<String> installer, Consumer<Throwable> failureHandler) {
-        super(timeout);
+        super(timeout, installer);
         this.protocols = List.copyOf(protocols);
-        this.installer = installer;
         this.failureHandler = failureHandler;
     }
 
@@ -40,10 +38,6 @@ public final class ProtocolProposer extends NegotiationHandler {
         context.flush();
     }
 
-    @Override
-    void install(String protocol) {
-        installer.accept(protocol);
-    }
 
     @Override
     void failed(Throwable cause) {

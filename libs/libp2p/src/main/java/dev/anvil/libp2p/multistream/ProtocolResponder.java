@@ -15,13 +15,11 @@ public final class ProtocolResponder extends NegotiationHandler {
     private static final int MAX_PROPOSALS = 32;
 
     private final Predicate<String> supported;
-    private final Consumer<String> installer;
     private int rejected;
 
     public ProtocolResponder(Predicate<String> supported, Duration timeout, Consumer<String> installer) {
-        super(timeout);
+        super(timeout, installer);
         this.supported = supported;
-        this.installer = installer;
     }
 
     @Override
@@ -44,10 +42,6 @@ public final class ProtocolResponder extends NegotiationHandler {
         context.flush();
     }
 
-    @Override
-    void install(String protocol) {
-        installer.accept(protocol);
-    }
 
     @Override
     void failed(Throwable cause) {

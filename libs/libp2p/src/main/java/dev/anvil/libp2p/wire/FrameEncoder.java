@@ -19,8 +19,4 @@ public final class FrameEncoder {
     public static ByteBuf ofLine(ByteBufAllocator allocator, String line) {
         return of(allocator, (line + "\n").getBytes(StandardCharsets.UTF_8));
     }
-
-    public static byte[] bytes(ByteBuf frame) {
-        return ByteBufUtil.getBytes(frame);
-    }
 }

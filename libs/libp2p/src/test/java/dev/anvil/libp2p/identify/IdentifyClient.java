@@ -1,5 +1,6 @@
 package dev.anvil.libp2p.identify;
 
+import io.netty.buffer.ByteBufUtil;
 import dev.anvil.libp2p.transport.Connection;
 import dev.anvil.libp2p.wire.FrameDecoder;
 import dev.anvil.libp2p.wire.FrameEncoder;
@@ -23,7 +24,7 @@ public final class IdentifyClient {
                         .addLast(new FrameDecoder(8 << 10), new SimpleChannelInboundHandler<ByteBuf>() {
                             @Override
                             protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
-                                reply.complete(FrameEncoder.bytes(frame));
+                                reply.complete(ByteBufUtil.getBytes(frame));
                             }
                         }));
         return IdentifyMessage.parseFrom(reply.get(20, TimeUnit.SECONDS));
