@@ -1,5 +1,7 @@
 package dev.anvil.gateway.auth;
 
+import dev.anvil.gateway.cache.RoleDirectory;
+import dev.anvil.gateway.cache.CredentialDirectory;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.anvil.catalogue.attribute.Tag;

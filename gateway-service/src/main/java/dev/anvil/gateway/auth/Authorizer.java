@@ -4,6 +4,8 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclPermission;
 import dev.anvil.gateway.catalogue.ParsedBucketSettingsCache;
+import dev.anvil.gateway.cache.ParsedBucketSettingsCache;
+import dev.anvil.policy.AppPolicyTranslator;
 import dev.anvil.policy.CachedConditionKeys;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.policy.DecisionReason;

@@ -3,8 +3,6 @@ package dev.anvil.gateway.cache;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
-import dev.anvil.gateway.catalogue.CatalogueChangeListener;
-import dev.anvil.gateway.s3.BucketLookup;
 import dev.anvil.model.BucketName;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;

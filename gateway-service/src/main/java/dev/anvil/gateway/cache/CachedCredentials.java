@@ -1,8 +1,6 @@
 package dev.anvil.gateway.cache;
 
 import com.github.benmanes.caffeine.cache.Ticker;
-import dev.anvil.gateway.auth.CredentialDirectory;
-import dev.anvil.gateway.catalogue.CatalogueChangeListener;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.CredentialSource;
 import dev.anvil.model.TenantId;

@@ -1,8 +1,6 @@
 package dev.anvil.gateway.cache;
 
 import com.github.benmanes.caffeine.cache.Ticker;
-import dev.anvil.gateway.auth.RoleDirectory;
-import dev.anvil.gateway.catalogue.CatalogueChangeListener;
 import dev.anvil.gateway.catalogue.Role;
 import dev.anvil.gateway.catalogue.RoleSource;
 import dev.anvil.model.TenantId;

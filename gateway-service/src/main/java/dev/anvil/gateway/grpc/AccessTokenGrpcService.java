@@ -10,7 +10,7 @@ import dev.anvil.api.v1.GetIdentityResponse;
 import dev.anvil.api.v1.ListAllowedActionsRequest;
 import dev.anvil.api.v1.ListAllowedActionsResponse;
 import dev.anvil.gateway.auth.AccessKeyResolver;
-import dev.anvil.gateway.auth.CredentialDirectory;
+import dev.anvil.gateway.cache.CredentialDirectory;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.runtime.failure.ServiceFailure;

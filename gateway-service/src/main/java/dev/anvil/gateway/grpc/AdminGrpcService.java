@@ -20,6 +20,7 @@ import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.iam.AccountAdministration;
 import dev.anvil.gateway.peer.TenantProtoConverter;
+import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.metadata.v1.App;
 import dev.anvil.metadata.v1.AppWithSecret;
 import dev.anvil.metadata.v1.Bucket;

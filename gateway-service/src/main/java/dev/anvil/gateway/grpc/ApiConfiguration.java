@@ -5,6 +5,7 @@ import dev.anvil.gateway.admission.GrpcCallSizeLimits;
 import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
 import dev.anvil.gateway.iam.AccountAdministration;
+import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
 import dev.anvil.gateway.quota.QuotaGuard;
 import dev.anvil.gateway.replication.TargetBucketPreparer;

@@ -8,7 +8,7 @@ import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.HistoryAccess;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
-import dev.anvil.gateway.s3.BucketLookup;
+import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.s3.PastBucket;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;

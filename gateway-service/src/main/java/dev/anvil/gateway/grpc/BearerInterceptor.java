@@ -6,7 +6,7 @@ import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.gateway.admission.AppRateLimiter;
 import dev.anvil.gateway.admission.OpenGrpcCalls;
 import dev.anvil.gateway.auth.AccessKeyResolver;
-import dev.anvil.gateway.auth.CredentialDirectory;
+import dev.anvil.gateway.cache.CredentialDirectory;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.http.ClientAddressResolver;
 import dev.anvil.model.AppPolicy;

@@ -23,7 +23,7 @@ import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.BucketPage;
-import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
+import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.catalogue.Usage;
 import dev.anvil.gateway.catalogue.UsageSource;
 import dev.anvil.gateway.s3.header.PageTokenCodec;

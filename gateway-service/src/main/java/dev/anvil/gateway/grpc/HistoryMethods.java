@@ -60,7 +60,7 @@ import dev.anvil.gateway.auth.BucketAccessControl;
 import dev.anvil.gateway.auth.HistoryAccess;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
-import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
+import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.gateway.sts.BranchCredentialIssuer;
 import dev.anvil.model.BucketName;

@@ -6,7 +6,7 @@ import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.AuthorizationDecision;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.auth.CredentialDirectory;
+import dev.anvil.gateway.cache.CredentialDirectory;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.iam.PolicySimulator;

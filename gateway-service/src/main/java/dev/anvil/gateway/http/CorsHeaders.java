@@ -1,6 +1,6 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.s3.BucketLookup;
+import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.s3.PastBucket;
 import dev.anvil.gateway.s3.S3Response.Header;
 import dev.anvil.gateway.s3.cors.CorsPolicy;

@@ -8,7 +8,7 @@ import dev.anvil.gateway.body.BlockPool;
 import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.region.ForwardSignature;
 import dev.anvil.gateway.region.ForwardedOrigin;
-import dev.anvil.gateway.s3.BucketLookup;
+import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.s3.Dispatcher;
 import dev.anvil.gateway.s3.OperationRouter;
 import dev.anvil.gateway.s3.PastBucket;

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.iam;
 
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
+import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.catalogue.IdentityCatalogue.Action;
 import dev.anvil.gateway.catalogue.IdentityCatalogue.Result;

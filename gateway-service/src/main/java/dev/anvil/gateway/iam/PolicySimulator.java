@@ -10,7 +10,7 @@ import dev.anvil.gateway.auth.HistoryAccess;
 import dev.anvil.gateway.auth.ObjectLookupState;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
-import dev.anvil.gateway.s3.BucketLookup;
+import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.s3.OperationPermission;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.model.BucketName;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.minio;
 
-import dev.anvil.gateway.auth.CredentialDirectory;
+import dev.anvil.gateway.cache.CredentialDirectory;
 import dev.anvil.gateway.query.AwsQueryApi;
 import java.security.SecureRandom;
 import java.time.Duration;

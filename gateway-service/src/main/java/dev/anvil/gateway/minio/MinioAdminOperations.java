@@ -3,7 +3,7 @@ package dev.anvil.gateway.minio;
 import static java.util.Map.entry;
 
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.auth.CredentialDirectory;
+import dev.anvil.gateway.cache.CredentialDirectory;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.s3.S3Response;

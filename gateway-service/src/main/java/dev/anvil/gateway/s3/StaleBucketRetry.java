@@ -1,5 +1,6 @@
 package dev.anvil.gateway.s3;
 
+import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;

@@ -3,7 +3,7 @@ package dev.anvil.gateway.sharedcache;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.anvil.gateway.cache.CacheStatistics;
 import dev.anvil.gateway.cache.CacheStatistics.Result;
-import dev.anvil.gateway.catalogue.CatalogueChangeListener;
+import dev.anvil.gateway.cache.CatalogueChangeListener;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import io.lettuce.core.RedisException;

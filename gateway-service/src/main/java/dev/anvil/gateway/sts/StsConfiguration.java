@@ -1,8 +1,8 @@
 package dev.anvil.gateway.sts;
 
 import dev.anvil.gateway.auth.AccessKeyResolver;
-import dev.anvil.gateway.auth.CredentialDirectory;
-import dev.anvil.gateway.auth.RoleDirectory;
+import dev.anvil.gateway.cache.CredentialDirectory;
+import dev.anvil.gateway.cache.RoleDirectory;
 import dev.anvil.gateway.auth.SessionTokens;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;

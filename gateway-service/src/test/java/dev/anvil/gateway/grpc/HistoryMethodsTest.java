@@ -16,7 +16,7 @@ import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.SessionTokens;
-import dev.anvil.gateway.catalogue.CatalogueChangeListeners;
+import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.IamUser;
 import dev.anvil.gateway.catalogue.PrincipalPolicies;

@@ -5,7 +5,7 @@ import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.BucketPage;
-import dev.anvil.gateway.s3.BucketLookup;
+import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;

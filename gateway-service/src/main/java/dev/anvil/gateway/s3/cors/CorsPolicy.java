@@ -2,7 +2,7 @@ package dev.anvil.gateway.s3.cors;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
-import dev.anvil.gateway.catalogue.ParsedBucketSettingsCache;
+import dev.anvil.gateway.cache.ParsedBucketSettingsCache;
 import dev.anvil.gateway.s3.S3Response.Header;
 import dev.anvil.s3.http.RequestHeaders;
 import dev.anvil.s3.xml.XmlReader;

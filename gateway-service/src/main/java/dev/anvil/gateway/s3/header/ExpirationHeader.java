@@ -6,7 +6,7 @@ import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.lifecycle.LifecycleCalendar;
 import dev.anvil.catalogue.lifecycle.LifecycleDocumentParser;
 import dev.anvil.catalogue.lifecycle.LifecycleRules;
-import dev.anvil.gateway.catalogue.ParsedBucketSettingsCache;
+import dev.anvil.gateway.cache.ParsedBucketSettingsCache;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.s3.xml.UrlEncoding;

@@ -7,7 +7,7 @@ import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
 import dev.anvil.gateway.quota.QuotaGuard;
-import dev.anvil.gateway.s3.BucketLookup;
+import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.s3.HandlerTable;
 import dev.anvil.gateway.s3.RequestOrigin;
 import dev.anvil.gateway.s3.S3Operation;

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.s3.logging;
 
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.catalogue.ParsedBucketSettingsCache;
+import dev.anvil.gateway.cache.ParsedBucketSettingsCache;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;

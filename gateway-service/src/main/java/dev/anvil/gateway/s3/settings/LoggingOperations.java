@@ -5,7 +5,7 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.auth.Authorizer;
-import dev.anvil.gateway.s3.BucketLookup;
+import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.s3.website;
 
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.s3.BucketLookup;
+import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.s3.Dispatcher;
 import dev.anvil.gateway.s3.RequestTarget;
 import dev.anvil.gateway.s3.S3Operation;

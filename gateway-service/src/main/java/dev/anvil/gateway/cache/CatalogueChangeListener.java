@@ -1,4 +1,4 @@
-package dev.anvil.gateway.catalogue;
+package dev.anvil.gateway.cache;
 
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;

@@ -1,4 +1,4 @@
-package dev.anvil.gateway.auth;
+package dev.anvil.gateway.cache;
 
 import dev.anvil.gateway.catalogue.Role;
 import java.util.Optional;

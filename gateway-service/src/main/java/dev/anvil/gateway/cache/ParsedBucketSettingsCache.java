@@ -1,4 +1,4 @@
-package dev.anvil.gateway.catalogue;
+package dev.anvil.gateway.cache;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;

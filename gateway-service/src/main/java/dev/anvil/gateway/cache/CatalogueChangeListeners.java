@@ -1,5 +1,6 @@
-package dev.anvil.gateway.catalogue;
+package dev.anvil.gateway.cache;
 
+import dev.anvil.gateway.cache.CatalogueChangeListener;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.anvil.gateway.s3;
+package dev.anvil.gateway.cache;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.model.BucketName;
