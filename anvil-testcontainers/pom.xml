@@ -10,17 +10,6 @@
   <artifactId>anvil-testcontainers</artifactId>
   <name>anvil-testcontainers</name>
   <description>A container with Anvil for the tests of other projects</description>
-  <url>${anvil.repository}</url>
-  <developers>
-    <developer>
-      <name>The Anvil authors</name>
-      <url>${anvil.repository}</url>
-    </developer>
-  </developers>
-  <scm>
-    <connection>scm:git:${anvil.repository}.git</connection>
-    <url>${anvil.repository}</url>
-  </scm>
 
   <properties>
     <!-- The oldest Java that Spring Boot 4 supports. -->
@@ -63,88 +52,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- `mvn deploy -Danvil.repository=URL` publishes the module at Maven Central: see docs/releases.md. -->
-      <id>maven-central</id>
-      <activation>
-        <property>
-          <name>anvil.repository</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <!-- The published POM has no parent, so the other modules need not be published. -->
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.8.0</version>
-            <configuration>
-              <flattenMode>ossrh</flattenMode>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-            </configuration>
-            <executions>
-              <execution>
-                <phase>process-resources</phase>
-                <goals>
-                  <goal>flatten</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-source-plugin</artifactId>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-javadoc-plugin</artifactId>
-            <configuration>
-              <doclint>all,-missing</doclint>
-            </configuration>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-gpg-plugin</artifactId>
-            <version>3.2.8</version>
-            <configuration>
-              <!-- Reads the key from the variable MAVEN_GPG_KEY. -->
-              <signer>bc</signer>
-            </configuration>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>sign</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.sonatype.central</groupId>
-            <artifactId>central-publishing-maven-plugin</artifactId>
-            <version>0.12.0</version>
-            <extensions>true</extensions>
-            <configuration>
-              <autoPublish>true</autoPublish>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

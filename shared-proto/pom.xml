@@ -9,7 +9,13 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>shared-proto</artifactId>
+  <name>anvil-shared-proto</name>
   <description>The gRPC contracts between services, and the public API</description>
+
+  <properties>
+    <!-- The comments of the generated code are not HTML. -->
+    <anvil.doclint>none</anvil.doclint>
+  </properties>
 
   <dependencies>
     <dependency>

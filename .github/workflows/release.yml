@@ -150,7 +150,7 @@ jobs:
           server-id: central
           server-username: MAVEN_CENTRAL_USER
           server-password: MAVEN_CENTRAL_TOKEN
-      - name: anvil-testcontainers
+      - name: anvil-testcontainers, and the Java client with its libraries
         env:
           MAVEN_CENTRAL_USER: ${{ vars.MAVEN_CENTRAL_USER }}
           MAVEN_CENTRAL_TOKEN: ${{ secrets.MAVEN_CENTRAL_TOKEN }}
@@ -158,4 +158,4 @@ jobs:
           MAVEN_GPG_PASSPHRASE: ${{ secrets.MAVEN_GPG_PASSPHRASE }}
         run: |
           mvn -B -ntp versions:set -DnewVersion="${VERSION#v}"
-          mvn -B -ntp -pl anvil-testcontainers -Danvil.repository="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" -DskipTests deploy
+          mvn -B -ntp -pl 'anvil-testcontainers,libs/client,!.' -am -Danvil.repository="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" -DskipTests deploy

@@ -9,6 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>client</artifactId>
+  <name>anvil-client</name>
   <description>The Java client of the gRPC API, the administration and the sign-in of Anvil</description>
 
   <dependencies>

@@ -9,6 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>object-model</artifactId>
+  <name>anvil-object-model</name>
   <description>Names, ids and sizes that validate themselves. JDK only</description>
 
   <dependencies>

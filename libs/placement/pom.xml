@@ -9,6 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>placement</artifactId>
+  <name>anvil-placement</name>
   <description>Chooses the drives for shards: a pure function of the view</description>
 
   <dependencies>

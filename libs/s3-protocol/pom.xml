@@ -9,5 +9,6 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>s3-protocol</artifactId>
+  <name>anvil-s3-protocol</name>
   <description>The elements of S3's protocol: errors, headers, parameters and XML documents</description>
 </project>
