@@ -157,7 +157,15 @@ public final class RegionalCatalogue implements AutoCloseable {
             long size,
             @Nullable BlobLayout blob,
             Preconditions preconditions) {
-        return new ObjectCommit(bucket, new ObjectKey(key), id, new StoredContent(size, etag(id), List.of(), blob), ObjectAttributes.NONE, preconditions, null, null);
+        return new ObjectCommit(
+                bucket,
+                new ObjectKey(key),
+                id,
+                new StoredContent(size, etag(id), List.of(), blob),
+                ObjectAttributes.NONE,
+                preconditions,
+                null,
+                null);
     }
 
     public CommittedVersion put(BucketId bucket, String key, long size) {

@@ -1,10 +1,10 @@
 package dev.anvil.gateway.auth;
 
-import dev.anvil.gateway.cache.RoleDirectory;
-import dev.anvil.gateway.cache.CredentialDirectory;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.gateway.cache.CredentialDirectory;
+import dev.anvil.gateway.cache.RoleDirectory;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.IamUser;
 import dev.anvil.gateway.catalogue.PrincipalPolicies;

@@ -1,7 +1,5 @@
 package dev.anvil.gateway.body;
 
-import java.util.Arrays;
-import java.util.function.Supplier;
 import dev.anvil.checksum.Crc64Nvme;
 import dev.anvil.checksum.Md5;
 import dev.anvil.checksum.XxHash;
@@ -9,6 +7,8 @@ import dev.anvil.model.Checksum;
 import dev.anvil.model.crypto.Hashes;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.function.Supplier;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
@@ -67,28 +67,39 @@ interface Digest {
         };
     }
 
-private static Digest of(String name) {
-MessageDigest digest = Hashes.digest(name);
-return of(digest::update, digest::digest);
-}
+    private static Digest of(String name) {
+        MessageDigest digest = Hashes.digest(name);
+        return of(digest::update, digest::digest);
+    }
 
-private static Digest of(XxHash hash) { return of(hash::update, hash::digest); }
+    private static Digest of(XxHash hash) {
+        return of(hash::update, hash::digest);
+    }
 
-private static Digest of(java.util.zip.Checksum checksum, int length) {
-return of(checksum::update, () -> {
-byte[] all = ByteBuffer.allocate(Long.BYTES).putLong(checksum.getValue()).array();
-return Arrays.copyOfRange(all, Long.BYTES - length, Long.BYTES);
-});
-}
+    private static Digest of(java.util.zip.Checksum checksum, int length) {
+        return of(checksum::update, () -> {
+            byte[] all =
+                    ByteBuffer.allocate(Long.BYTES).putLong(checksum.getValue()).array();
+            return Arrays.copyOfRange(all, Long.BYTES - length, Long.BYTES);
+        });
+    }
 
-private static Digest of(Update update, Supplier<byte[]> finish) {
-return new Digest() {
-@Override public void update(byte[] bytes, int offset, int length) { update.accept(bytes, offset, length); }
+    private static Digest of(Update update, Supplier<byte[]> finish) {
+        return new Digest() {
+            @Override
+            public void update(byte[] bytes, int offset, int length) {
+                update.accept(bytes, offset, length);
+            }
 
-@Override public byte[] finish() { return finish.get(); }
-};
-}
+            @Override
+            public byte[] finish() {
+                return finish.get();
+            }
+        };
+    }
 
-/** The method that adds bytes to a hash. */
-interface Update { void accept(byte[] bytes, int offset, int length); }
+    /** The method that adds bytes to a hash. */
+    interface Update {
+        void accept(byte[] bytes, int offset, int length);
+    }
 }

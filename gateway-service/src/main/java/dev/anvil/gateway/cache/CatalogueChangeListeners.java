@@ -1,6 +1,5 @@
 package dev.anvil.gateway.cache;
 
-import dev.anvil.gateway.cache.CatalogueChangeListener;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import java.util.List;

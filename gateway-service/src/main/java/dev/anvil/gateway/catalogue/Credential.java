@@ -43,7 +43,6 @@ public record Credential(
         retiring = List.copyOf(retiring);
     }
 
-
     /** Returns the credential without secrets that have expired, or empty if the app has expired. */
     public Optional<Credential> asOf(Instant now) {
         if (!enabled || (expires != null && !now.isBefore(expires))) {

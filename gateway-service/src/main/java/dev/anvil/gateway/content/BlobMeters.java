@@ -1,6 +1,5 @@
 package dev.anvil.gateway.content;
 
-import org.springframework.stereotype.Component;
 import dev.anvil.blob.BlobIoFactory;
 import dev.anvil.blob.BlobIoStatistics;
 import dev.anvil.blob.BlobIoStatistics.Event;
@@ -9,13 +8,15 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Locale;
+import org.springframework.stereotype.Component;
 
 /** Metrics of reading and writing blobs. */
 @Component
 final class BlobMeters implements MeterBinder {
     private final BlobIoStatistics statistics;
 
-    BlobMeters(BlobIoFactory blobs) { this.statistics = blobs.statistics();
+    BlobMeters(BlobIoFactory blobs) {
+        this.statistics = blobs.statistics();
     }
 
     @Override

@@ -23,7 +23,6 @@ public final class Webhooks {
     private final List<Webhook> ofVariables;
     private final Supplier<List<Webhook>> stored;
 
-
     public Webhooks(List<Webhook> ofVariables, StoredSettings settings) {
         this.ofVariables = List.copyOf(ofVariables);
         this.stored = settings.of(TYPE);

@@ -63,8 +63,15 @@ final class MultipartUploads {
         return BeginUploadResponse.newBuilder()
                 .setUploadId(retry.call(
                                 target.bucket(),
-                                bucket -> uploads.create(new NewUpload(bucket.id(), target.key(), ObjectUpload.attributes(request.getContentType(), request.getUserMetadataMap())
-                                                .with(defaults.forBucket(bucket).protection()), Checksum.Algorithm.CRC64NVME, true, caller.app().id(), null)))
+                                bucket -> uploads.create(new NewUpload(
+                                        bucket.id(),
+                                        target.key(),
+                                        ObjectUpload.attributes(request.getContentType(), request.getUserMetadataMap())
+                                                .with(defaults.forBucket(bucket).protection()),
+                                        Checksum.Algorithm.CRC64NVME,
+                                        true,
+                                        caller.app().id(),
+                                        null)))
                         .id()
                         .value())
                 .build();
@@ -97,7 +104,15 @@ final class MultipartUploads {
         VersionId version = VersionId.create(clock.instant());
         return ObjectUpload.response(retry.call(
                 target.bucket(),
-                bucket -> uploads.complete(new UploadCompletion(new UploadRef(bucket.id(), target.key(), id), version, parts, Preconditions.NONE, List.of(), OptionalLong.empty(), caller.app().id(), null))));
+                bucket -> uploads.complete(new UploadCompletion(
+                        new UploadRef(bucket.id(), target.key(), id),
+                        version,
+                        parts,
+                        Preconditions.NONE,
+                        List.of(),
+                        OptionalLong.empty(),
+                        caller.app().id(),
+                        null))));
     }
 
     AbortUploadResponse abort(ApiCaller caller, AbortUploadRequest request) {

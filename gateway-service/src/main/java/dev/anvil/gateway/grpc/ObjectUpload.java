@@ -100,7 +100,15 @@ final class ObjectUpload {
                 content,
                 () -> retry.call(
                         target.bucket(),
-                        bucket -> objects.commit(new ObjectCommit(bucket.id(), target.key(), version, content, attributes, Preconditions.NONE, caller.app().id(), null))));
+                        bucket -> objects.commit(new ObjectCommit(
+                                bucket.id(),
+                                target.key(),
+                                version,
+                                content,
+                                attributes,
+                                Preconditions.NONE,
+                                caller.app().id(),
+                                null))));
         return response(committed);
     }
 

@@ -14,9 +14,9 @@ final class ForwardSigningKey {
 
     private final byte[] key;
 
-    ForwardSigningKey(String secret) { this.key = secret.getBytes(StandardCharsets.UTF_8);
+    ForwardSigningKey(String secret) {
+        this.key = secret.getBytes(StandardCharsets.UTF_8);
     }
-
 
     String sign(String text) {
         byte[] signature = Hashes.hmacSha256(key, PURPOSE, text.getBytes(StandardCharsets.UTF_8));

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.replication;
 
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
-import dev.anvil.runtime.setting.InvalidSettingException;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -19,6 +19,10 @@ record ReplicationSettings(
     private static final int MAX_CONCURRENCY = 100;
 
     ReplicationSettings {
-throwIf(concurrency < 0 || concurrency > MAX_CONCURRENCY, "ANVIL_REPLICATION_CONCURRENCY", concurrency, "give 0 to " + MAX_CONCURRENCY + "; for more, start more gateways");
+        throwIf(
+                concurrency < 0 || concurrency > MAX_CONCURRENCY,
+                "ANVIL_REPLICATION_CONCURRENCY",
+                concurrency,
+                "give 0 to " + MAX_CONCURRENCY + "; for more, start more gateways");
     }
 }

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.s3;
 
-import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;

@@ -32,7 +32,11 @@ record SharedCacheSettings(
     private static final int KEY_DIGITS = 64;
 
     SharedCacheSettings {
-throwIf(fresh.compareTo(Duration.ofMillis(10)) < 0 || fresh.compareTo(MAX_FRESH) > 0, "ANVIL_SHARED_CACHE_FRESH", fresh, "give a duration from 10ms to 1m, such as 500ms");
+        throwIf(
+                fresh.compareTo(Duration.ofMillis(10)) < 0 || fresh.compareTo(MAX_FRESH) > 0,
+                "ANVIL_SHARED_CACHE_FRESH",
+                fresh,
+                "give a duration from 10ms to 1m, such as 500ms");
     }
 
     /** Error messages do not contain the URL, because it may include a password. */

@@ -1,12 +1,11 @@
 package dev.anvil.gateway.auth;
 
-import java.util.List;
-import dev.anvil.gateway.catalogue.IamUser;
-import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.catalogue.Credential;
+import dev.anvil.gateway.catalogue.IamUser;
+import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.model.AdminRole;
@@ -19,6 +18,7 @@ import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -108,9 +108,34 @@ class AuthorizerTest {
 
     private static Caller.App app(TenantId tenant, String... policies) {
         return MemoryGateway.accessKeys(_ -> Optional.empty())
-                .ownerOf(new Credential(AppId.create(), "app", "KEY", "secret", new Tenant(
-                                tenant, "tenant", "Tenant", "tenant@example.org", canonicalId(tenant), "123456789012"), Arrays.stream(policies).map(AuthorizerTest::grant).toList(), AdminRole.NONE, true, null, List.of(), new IamUser("AIDA", "arn:aws:iam::" + new Tenant(
-                                tenant, "tenant", "Tenant", "tenant@example.org", canonicalId(tenant), "123456789012").accountId() + ":user/" + "app", false, PrincipalPolicies.NONE, List.of()), null));
+                .ownerOf(new Credential(
+                        AppId.create(),
+                        "app",
+                        "KEY",
+                        "secret",
+                        new Tenant(
+                                tenant, "tenant", "Tenant", "tenant@example.org", canonicalId(tenant), "123456789012"),
+                        Arrays.stream(policies).map(AuthorizerTest::grant).toList(),
+                        AdminRole.NONE,
+                        true,
+                        null,
+                        List.of(),
+                        new IamUser(
+                                "AIDA",
+                                "arn:aws:iam::"
+                                        + new Tenant(
+                                                        tenant,
+                                                        "tenant",
+                                                        "Tenant",
+                                                        "tenant@example.org",
+                                                        canonicalId(tenant),
+                                                        "123456789012")
+                                                .accountId()
+                                        + ":user/" + "app",
+                                false,
+                                PrincipalPolicies.NONE,
+                                List.of()),
+                        null));
     }
 
     private static String canonicalId(TenantId tenant) {

@@ -65,8 +65,11 @@ final class NotificationRulesTest {
 
     @Test
     void refusesUnknownWebhooks() {
-        Webhooks webhooks = new Webhooks(List.of(), new StoredSettings(
-                () -> List.of(new StoredSetting("webhook/orders", Map.of("url", "https://example.com"))), () -> 0));
+        Webhooks webhooks = new Webhooks(
+                List.of(),
+                new StoredSettings(
+                        () -> List.of(new StoredSetting("webhook/orders", Map.of("url", "https://example.com"))),
+                        () -> 0));
         assertThatThrownBy(() -> webhooks.requireAll(parse(RULE))).isInstanceOf(S3ErrorException.class);
     }
 

@@ -1,7 +1,5 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.catalogue.IamUser;
-import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import static dev.anvil.gateway.s3.S3OperationHandler.onAccount;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onNewBucket;
@@ -11,6 +9,8 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.body.BodyDigests;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.catalogue.Credential;
+import dev.anvil.gateway.catalogue.IamUser;
+import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.identityprovider.AccountOidcProvider;
 import dev.anvil.gateway.s3.S3Operation;
@@ -75,8 +75,24 @@ final class MemoryStore implements S3OperationProvider {
                 .map(policy -> policy.split("\\|", 2))
                 .map(parts -> new AppPolicy(parts[0], parts[1]))
                 .toList();
-        Credential credential =
-                new Credential(AppId.create(), "app", accessKeyId, secret, tenant, grants, AdminRole.NONE, true, null, List.of(), new IamUser("AIDA", "arn:aws:iam::" + tenant.accountId() + ":user/" + "app", false, PrincipalPolicies.NONE, List.of()), null);
+        Credential credential = new Credential(
+                AppId.create(),
+                "app",
+                accessKeyId,
+                secret,
+                tenant,
+                grants,
+                AdminRole.NONE,
+                true,
+                null,
+                List.of(),
+                new IamUser(
+                        "AIDA",
+                        "arn:aws:iam::" + tenant.accountId() + ":user/" + "app",
+                        false,
+                        PrincipalPolicies.NONE,
+                        List.of()),
+                null);
         credentials.put(accessKeyId, credential);
         return credential;
     }

@@ -1,7 +1,5 @@
 package dev.anvil.gateway.memory;
 
-import dev.anvil.gateway.catalogue.IamUser;
-import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.blob.BlobIoFactory;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BufferPool;
@@ -16,14 +14,17 @@ import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.cache.CredentialDirectory;
 import dev.anvil.gateway.auth.SessionTokens;
 import dev.anvil.gateway.body.BlockPool;
 import dev.anvil.gateway.body.HttpRequestBody;
+import dev.anvil.gateway.cache.BucketLookup;
+import dev.anvil.gateway.cache.CatalogueChangeListeners;
+import dev.anvil.gateway.cache.CredentialDirectory;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.CatalogueAvailability;
-import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.catalogue.Credential;
+import dev.anvil.gateway.catalogue.IamUser;
+import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.catalogue.RegionDirectory;
 import dev.anvil.gateway.catalogue.StagingBuckets;
 import dev.anvil.gateway.catalogue.Tenant;
@@ -35,7 +36,6 @@ import dev.anvil.gateway.content.LongReadPins;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
 import dev.anvil.gateway.event.Webhooks;
 import dev.anvil.gateway.quota.QuotaGuard;
-import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.s3.Dispatcher;
 import dev.anvil.gateway.s3.FailureTranslation;
 import dev.anvil.gateway.s3.OperationRouter;
@@ -162,9 +162,11 @@ public final class MemoryGateway implements AutoCloseable {
                 RequestAdmission.class, () -> new RequestAdmission(64, Duration.ofSeconds(10), MinRate.NONE));
         context.registerBean(
                 Webhooks.class,
-                () -> new Webhooks(List.of(), new StoredSettings(
-                        () -> List.of(new StoredSetting("webhook/shop", Map.of("url", "https://example.com"))),
-                        () -> 0)));
+                () -> new Webhooks(
+                        List.of(),
+                        new StoredSettings(
+                                () -> List.of(new StoredSetting("webhook/shop", Map.of("url", "https://example.com"))),
+                                () -> 0)));
         context.registerBean(Authorizer.class);
         context.registerBean(CatalogueAvailability.class, () -> new CatalogueAvailability() {
             @Override
@@ -192,7 +194,33 @@ public final class MemoryGateway implements AutoCloseable {
 
     public static Credential credential(String tenant, String accessKeyId, AdminRole role, AppPolicy... grants) {
         TenantId id = new TenantId(UUID.nameUUIDFromBytes(tenant.getBytes(StandardCharsets.UTF_8)));
-        return new Credential(AppId.create(), tenant + "-app", accessKeyId, "secret", new Tenant(id, tenant, tenant, tenant + "@example.org", canonicalId(id), accountId(tenant)), List.of(grants), role, true, null, List.of(), new IamUser("AIDA", "arn:aws:iam::" + new Tenant(id, tenant, tenant, tenant + "@example.org", canonicalId(id), accountId(tenant)).accountId() + ":user/" + tenant + "-app", false, PrincipalPolicies.NONE, List.of()), null);
+        return new Credential(
+                AppId.create(),
+                tenant + "-app",
+                accessKeyId,
+                "secret",
+                new Tenant(id, tenant, tenant, tenant + "@example.org", canonicalId(id), accountId(tenant)),
+                List.of(grants),
+                role,
+                true,
+                null,
+                List.of(),
+                new IamUser(
+                        "AIDA",
+                        "arn:aws:iam::"
+                                + new Tenant(
+                                                id,
+                                                tenant,
+                                                tenant,
+                                                tenant + "@example.org",
+                                                canonicalId(id),
+                                                accountId(tenant))
+                                        .accountId()
+                                + ":user/" + tenant + "-app",
+                        false,
+                        PrincipalPolicies.NONE,
+                        List.of()),
+                null);
     }
 
     public static AccessKeyResolver accessKeys(CredentialDirectory credentials) {

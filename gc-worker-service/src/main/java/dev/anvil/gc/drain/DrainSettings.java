@@ -1,6 +1,7 @@
 package dev.anvil.gc.drain;
 
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -24,7 +25,11 @@ record DrainSettings(
 
     DrainSettings {
         throwIf(page < 1 || page > MAX_PAGE, "anvil.drain.page", page, "give 1 to " + MAX_PAGE);
-        throwIf(concurrency < 1 || concurrency > MAX_CONCURRENCY, "anvil.drain.concurrency", concurrency, "give 1 to " + MAX_CONCURRENCY);
+        throwIf(
+                concurrency < 1 || concurrency > MAX_CONCURRENCY,
+                "anvil.drain.concurrency",
+                concurrency,
+                "give 1 to " + MAX_CONCURRENCY);
         if (every.isNegative() || again.isNegative()) {
             throw new IllegalArgumentException("the durations of anvil.drain must not be negative");
         }

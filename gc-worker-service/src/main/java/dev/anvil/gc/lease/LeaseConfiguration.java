@@ -18,7 +18,6 @@ class LeaseConfiguration {
         return RetryDelay.FOR_DRIVES;
     }
 
-
     @Bean(initMethod = "start")
     Worker worker(
             TaskQueueClient queue,

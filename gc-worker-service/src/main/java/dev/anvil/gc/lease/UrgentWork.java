@@ -1,12 +1,12 @@
 package dev.anvil.gc.lease;
 
-import org.springframework.stereotype.Component;
 import dev.anvil.catalogue.queue.Task;
 import dev.anvil.model.task.TaskType;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.stereotype.Component;
 
 /**
  * Tells whether this worker is repairing or draining. All workers lease these tasks from the same queue, so a backlog

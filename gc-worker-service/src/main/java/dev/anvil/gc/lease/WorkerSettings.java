@@ -1,6 +1,7 @@
 package dev.anvil.gc.lease;
 
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -25,9 +26,16 @@ public record WorkerSettings(
     public static final int MAX_CONCURRENCY = 100;
 
     public WorkerSettings {
-        throwIf(concurrency < 1 || concurrency > MAX_CONCURRENCY, "anvil.worker.concurrency", concurrency, "give 1 to "
-                    + MAX_CONCURRENCY + "; for more, start more workers");
+        throwIf(
+                concurrency < 1 || concurrency > MAX_CONCURRENCY,
+                "anvil.worker.concurrency",
+                concurrency,
+                "give 1 to " + MAX_CONCURRENCY + "; for more, start more workers");
         throwIf(lease.compareTo(Duration.ofSeconds(3)) < 0, "anvil.worker.lease", lease, "give at least 3s");
-        throwIf(poll.isNegative() || poll.compareTo(Duration.ofSeconds(20)) > 0, "anvil.worker.poll", poll, "give at most 20s");
+        throwIf(
+                poll.isNegative() || poll.compareTo(Duration.ofSeconds(20)) > 0,
+                "anvil.worker.poll",
+                poll,
+                "give at most 20s");
     }
 }

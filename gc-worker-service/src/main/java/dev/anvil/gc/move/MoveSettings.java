@@ -1,7 +1,7 @@
 package dev.anvil.gc.move;
 
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
-import dev.anvil.runtime.setting.InvalidSettingException;
+
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -14,6 +14,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("anvil.move")
 record MoveSettings(@DefaultValue("48h") Duration keep) {
     MoveSettings {
-throwIf(keep.isNegative() || keep.compareTo(Duration.ofDays(365)) > 0, "ANVIL_KEEP_MOVED_SHARDS", keep, "give 0s to 365d");
+        throwIf(
+                keep.isNegative() || keep.compareTo(Duration.ofDays(365)) > 0,
+                "ANVIL_KEEP_MOVED_SHARDS",
+                keep,
+                "give 0s to 365d");
     }
 }

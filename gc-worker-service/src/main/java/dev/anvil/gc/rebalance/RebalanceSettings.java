@@ -1,7 +1,7 @@
 package dev.anvil.gc.rebalance;
 
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
-import dev.anvil.runtime.setting.InvalidSettingException;
+
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -25,14 +25,18 @@ record RebalanceSettings(
     private static final int MAX_CONCURRENCY = 64;
 
     RebalanceSettings {
-throwIf(every.isNegative(), "ANVIL_REBALANCE_EVERY", every, "give a duration such as 24h");
-throwIf(settle.isNegative(), "ANVIL_REBALANCE_SETTLE", settle, "give a duration such as 1m");
+        throwIf(every.isNegative(), "ANVIL_REBALANCE_EVERY", every, "give a duration such as 24h");
+        throwIf(settle.isNegative(), "ANVIL_REBALANCE_SETTLE", settle, "give a duration such as 1m");
         requireShare("ANVIL_REBALANCE_SHARE", share);
         requireShare("ANVIL_REBALANCE_DIFFERENCE", difference);
-throwIf(concurrency < 1 || concurrency > MAX_CONCURRENCY, "ANVIL_REBALANCE_CONCURRENCY", concurrency, "give 1 to " + MAX_CONCURRENCY);
+        throwIf(
+                concurrency < 1 || concurrency > MAX_CONCURRENCY,
+                "ANVIL_REBALANCE_CONCURRENCY",
+                concurrency,
+                "give 1 to " + MAX_CONCURRENCY);
     }
 
     private static void requireShare(String variable, double value) {
-throwIf(Double.isNaN(value) || value < 0.001 || value > 1, variable, value, "give 0.001 to 1");
+        throwIf(Double.isNaN(value) || value < 0.001 || value > 1, variable, value, "give 0.001 to 1");
     }
 }

@@ -1,6 +1,7 @@
 package dev.anvil.gc.sweep;
 
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;

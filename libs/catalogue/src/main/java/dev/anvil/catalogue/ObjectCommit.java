@@ -19,4 +19,5 @@ public record ObjectCommit(
         StoredContent content,
         ObjectAttributes attributes,
         Preconditions preconditions,
-}
+        @Nullable AppId writtenBy,
+        @Nullable OriginalVersion original) {}

@@ -1,18 +1,17 @@
 package dev.anvil.client;
 
-import java.util.regex.Pattern;
-import java.io.UncheckedIOException;
-import java.io.IOException;
-import java.io.StringWriter;
-import com.google.gson.stream.JsonWriter;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import com.google.gson.stream.JsonWriter;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
-import java.util.Iterator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,16 +22,20 @@ public final class Json {
 
     private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
 
-private Json() {}
+    private Json() {}
 
-public static String of(@Nullable Object value) {
-StringWriter text = new StringWriter();
-try (JsonWriter json = new JsonWriter(text)) {
-json.setIndent("  ");
-write(value, json);
-} catch (IOException e) { throw new UncheckedIOException(e); }
-return UNPAIRED_SURROGATE.matcher(text.toString()).replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
-}
+    public static String of(@Nullable Object value) {
+        StringWriter text = new StringWriter();
+        try (JsonWriter json = new JsonWriter(text)) {
+            json.setIndent("  ");
+            write(value, json);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return UNPAIRED_SURROGATE
+                .matcher(text.toString())
+                .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
+    }
 
     /** Reads a response of a server. Returns an empty object if the text is not a JSON object. */
     public static JsonObject parseObject(String text) {
@@ -43,25 +46,30 @@ return UNPAIRED_SURROGATE.matcher(text.toString()).replaceAll(found -> "\\\\u%04
         }
     }
 
-private static void write(@Nullable Object value, JsonWriter json) throws IOException {
-switch (value) {
-case null -> json.nullValue();
-case Optional<?> optional -> write(optional.orElse(null), json);
-case Map<?, ?> map -> { json.beginObject();
-for (Map.Entry<?, ?> entry : map.entrySet()) { write(entry.getValue(), json.name(String.valueOf(entry.getKey()))); }
-json.endObject(); }
-case Iterable<?> items -> { json.beginArray(); for (Object item : items) { write(item, json); } json.endArray(); }
-case Number _, Boolean _ -> json.jsonValue(value.toString());
-case Enum<?> constant -> json.value(constant.toString().toLowerCase(Locale.ROOT));
-case Record record -> write(components(record), json);
-default -> json.value(value.toString());
-}
-}
-
-
-
-
-
+    private static void write(@Nullable Object value, JsonWriter json) throws IOException {
+        switch (value) {
+            case null -> json.nullValue();
+            case Optional<?> optional -> write(optional.orElse(null), json);
+            case Map<?, ?> map -> {
+                json.beginObject();
+                for (Map.Entry<?, ?> entry : map.entrySet()) {
+                    write(entry.getValue(), json.name(String.valueOf(entry.getKey())));
+                }
+                json.endObject();
+            }
+            case Iterable<?> items -> {
+                json.beginArray();
+                for (Object item : items) {
+                    write(item, json);
+                }
+                json.endArray();
+            }
+            case Number _, Boolean _ -> json.jsonValue(value.toString());
+            case Enum<?> constant -> json.value(constant.toString().toLowerCase(Locale.ROOT));
+            case Record record -> write(components(record), json);
+            default -> json.value(value.toString());
+        }
+    }
 
     private static Map<String, @Nullable Object> components(Record record) {
         Map<String, @Nullable Object> values = new java.util.LinkedHashMap<>();

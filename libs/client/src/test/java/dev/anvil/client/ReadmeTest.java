@@ -14,11 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeTest {
     @Test
     void theExampleCompiles(@TempDir Path folder) throws IOException {
-        String example = Files.readString(Path.of("README.md")).split("```java\n", -1)[1].split("```", -1)[0];
+        String example =
+                Files.readString(Path.of("README.md")).split("```java\n", -1)[1].split("```", -1)[0];
         Path source = Files.writeString(folder.resolve("Example.java"), example);
         ByteArrayOutputStream messages = new ByteArrayOutputStream();
 
-        int status = ToolProvider.getSystemJavaCompiler().run(null, messages, messages, "-proc:none", source.toString());
+        int status =
+                ToolProvider.getSystemJavaCompiler().run(null, messages, messages, "-proc:none", source.toString());
 
         assertThat(status).as(messages.toString(StandardCharsets.UTF_8)).isZero();
     }

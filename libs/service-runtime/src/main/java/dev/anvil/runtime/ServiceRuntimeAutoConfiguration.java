@@ -1,6 +1,5 @@
 package dev.anvil.runtime;
 
-import org.springframework.context.annotation.Import;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.background.BackgroundTaskHealth;
 import dev.anvil.runtime.background.BackgroundTaskMeters;
@@ -40,6 +39,7 @@ import org.springframework.boot.grpc.server.autoconfigure.GrpcServerAutoConfigur
 import org.springframework.boot.grpc.server.autoconfigure.GrpcServerExecutorProvider;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.GlobalServerInterceptor;
@@ -162,12 +162,10 @@ public class ServiceRuntimeAutoConfiguration {
         return budget::requireSufficientMemory;
     }
 
-
     @Bean
     BackgroundTaskHealth backgroundTasksHealthIndicator(ObjectProvider<BackgroundTask> tasks) {
         return new BackgroundTaskHealth(tasks);
     }
-
 
     @Bean(destroyMethod = "shutdown")
     ExecutorService grpcCallExecutor() {

@@ -28,7 +28,7 @@ public final class SigV4ChunkSignatureVerifier {
     }
 
     /** @param sha256 the hash of the trailing headers as they were sent, without their signature */
-public void verifyTrailer(byte[] sha256, String signature) {
+    public void verifyTrailer(byte[] sha256, String signature) {
         verify(prefix("AWS4-HMAC-SHA256-TRAILER") + HexFormat.of().formatHex(sha256), signature);
     }
 

@@ -302,7 +302,6 @@ public final class ClusterGossip implements AutoCloseable {
         return !startedAt.plus(settings.joinWithin()).isAfter(now);
     }
 
-
     private void publishHeartbeat(List<NodeEntry> localNodes) throws InterruptedException {
         if (!admission.hasMembers()) {
             return;

@@ -50,7 +50,6 @@ public record Announcement(
         }
     }
 
-
     public Announcement(
             NodeId node,
             NodeRole role,

@@ -1,8 +1,8 @@
 package dev.anvil.membership.view;
 
-import java.util.List;
 import dev.anvil.runtime.membership.NodeState;
 import java.time.Instant;
+import java.util.List;
 
 /** A node in a view: its last announcement, its state, and when the state began. */
 public record NodeEntry(Announcement announcement, NodeState state, Instant since) {

@@ -23,7 +23,6 @@ public record OperatorIntent(NodeId node, RequestedState requestedState, Instant
         }
     }
 
-
     /** The requested state. */
     public enum RequestedState {
         /** Serve normally, which is the default. */

@@ -182,7 +182,6 @@ final class Roster {
                 && other.since().isBefore(ours.since);
     }
 
-
     /** Returns the nodes that are registered with this member. */
     List<NodeEntry> localNodes() {
         return entries.values().stream()

@@ -24,7 +24,14 @@ class FailureDetectorTest {
     private final FailureDetector cluster =
             new FailureDetector(SELF, false, SimulatedCluster.TIMINGS, start, new Random(1));
     private final NodeEntry storage = new NodeEntry(
-            new Announcement(NodeId.create(), NodeRole.STORAGE, "a:1", "", List.of(new DriveView(DriveId.create(), 10, 1, true, true)), "", ""),
+            new Announcement(
+                    NodeId.create(),
+                    NodeRole.STORAGE,
+                    "a:1",
+                    "",
+                    List.of(new DriveView(DriveId.create(), 10, 1, true, true)),
+                    "",
+                    ""),
             NodeState.UP,
             start);
     private final NodeEntry gateway = new NodeEntry(

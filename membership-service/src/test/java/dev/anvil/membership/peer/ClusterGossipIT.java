@@ -1,6 +1,5 @@
 package dev.anvil.membership.peer;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.libp2p.address.Multiaddr;
@@ -48,6 +47,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -154,11 +154,20 @@ class ClusterGossipIT {
         Participant second = new Participant(OURS, first.gossip.address());
         Participant third = new Participant(OURS, second.gossip.address());
         await(() -> first.upNodes() == 3 && second.upNodes() == 3 && third.upNodes() == 3);
-        third.roster.addIntent(new OperatorIntent(first.node, OperatorIntent.RequestedState.DRAIN, Instant.now(), Set.of()));
+        third.roster.addIntent(
+                new OperatorIntent(first.node, OperatorIntent.RequestedState.DRAIN, Instant.now(), Set.of()));
         await(() -> second.roster.view().count(NodeRole.GATEWAY, NodeState.DRAINING) == 1);
-        third.roster.addIntent(new OperatorIntent(first.node, OperatorIntent.RequestedState.SERVE, Instant.now(), Set.of()));
+        third.roster.addIntent(
+                new OperatorIntent(first.node, OperatorIntent.RequestedState.SERVE, Instant.now(), Set.of()));
         await(() -> first.upNodes() == 3 && second.upNodes() == 3);
-        Announcement drives = new Announcement(NodeId.create(), NodeRole.STORAGE, "127.0.0.1:2", "", List.of(new DriveView(DriveId.create(), 1, 0, true, true)), "", "");
+        Announcement drives = new Announcement(
+                NodeId.create(),
+                NodeRole.STORAGE,
+                "127.0.0.1:2",
+                "",
+                List.of(new DriveView(DriveId.create(), 1, 0, true, true)),
+                "",
+                "");
         third.roster.addLost(List.of(new NodeEntry(drives, NodeState.LOST, Instant.now())));
         await(() -> first.roster.view().count(NodeRole.STORAGE, NodeState.LOST) == 1);
         long version = first.roster.view().version();

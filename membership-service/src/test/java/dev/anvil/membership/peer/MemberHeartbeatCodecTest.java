@@ -50,7 +50,11 @@ class MemberHeartbeatCodecTest {
                     Instant.parse("2026-01-01T00:00:00Z"))),
             List.of(new FailureReport(new MemberId("12D3KooWother"), 5, true)),
             List.of(
-                    new OperatorIntent(NodeId.create(), OperatorIntent.RequestedState.DRAIN, Instant.parse("2026-01-01T00:00:00Z"), Set.of()),
+                    new OperatorIntent(
+                            NodeId.create(),
+                            OperatorIntent.RequestedState.DRAIN,
+                            Instant.parse("2026-01-01T00:00:00Z"),
+                            Set.of()),
                     new OperatorIntent(
                             NodeId.create(),
                             OperatorIntent.RequestedState.DECOMMISSION,

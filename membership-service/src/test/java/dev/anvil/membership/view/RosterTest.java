@@ -61,7 +61,8 @@ class RosterTest {
         assertThat(only()).isEqualTo(new NodeEntry(storage("a:1", drive), NodeState.SUSPECT, at(3)));
         roster.tick(at(10));
         assertThat(only()).isEqualTo(new NodeEntry(storage("a:1", drive), NodeState.DOWN, at(10)));
-        roster.announce(second, new Announcement(NodeId.create(), NodeRole.GATEWAY, "g:1", "", List.of(), "", ""), at(0));
+        roster.announce(
+                second, new Announcement(NodeId.create(), NodeRole.GATEWAY, "g:1", "", List.of(), "", ""), at(0));
         roster.tick(at(599));
         assertThat(roster.view().members()).extracting(NodeEntry::state).containsOnly(NodeState.DOWN);
         roster.tick(at(600));
@@ -132,7 +133,9 @@ class RosterTest {
     void nodesOfALostMemberAreLostToo() {
         NodeEntry down = new NodeEntry(storage("a:1", drive), NodeState.DOWN, at(1));
         NodeEntry gateway = new NodeEntry(
-                new Announcement(NodeId.create(), NodeRole.GATEWAY, "a:2", "", List.of(), "", ""), NodeState.DOWN, at(1));
+                new Announcement(NodeId.create(), NodeRole.GATEWAY, "a:2", "", List.of(), "", ""),
+                NodeState.DOWN,
+                at(1));
         roster.updateRemoteNodes(List.of(down, gateway), false, at(2));
         roster.updateRemoteNodes(List.of(), false, at(602));
         assertThat(only()).isEqualTo(new NodeEntry(storage("a:1", drive), NodeState.LOST, at(602)));
@@ -235,7 +238,8 @@ class RosterTest {
 
     @Test
     void viewContainsEachDriveOnce() {
-        Announcement before = new Announcement(NodeId.create(), NodeRole.STORAGE, "c:1", "", List.of(drive, other), "", "");
+        Announcement before =
+                new Announcement(NodeId.create(), NodeRole.STORAGE, "c:1", "", List.of(drive, other), "", "");
         roster.updateRemoteNodes(List.of(new NodeEntry(before, NodeState.DOWN, at(1))), false, at(1));
         roster.announce(first, storage("a:1", drive), at(2));
 
@@ -274,7 +278,8 @@ class RosterTest {
         assertThat(roster.view().members()).isEmpty();
         assertThat(roster.view().givenUp()).containsExactly(drive.id());
 
-        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.SERVE, at(100_001), Set.of()), at(100_001));
+        roster.addIntent(
+                new OperatorIntent(node, OperatorIntent.RequestedState.SERVE, at(100_001), Set.of()), at(100_001));
         assertThat(roster.view().givenUp()).isEmpty();
     }
 
@@ -330,7 +335,8 @@ class RosterTest {
     @Test
     void missingDriveBelongsToTheNodeThatServesIt() {
         DriveView missed = new DriveView(drive.id(), 0, 0, false, false);
-        Announcement old = new Announcement(NodeId.create(), NodeRole.STORAGE, "b:1", "", List.of(missed, other), "", "");
+        Announcement old =
+                new Announcement(NodeId.create(), NodeRole.STORAGE, "b:1", "", List.of(missed, other), "", "");
         roster.announce(first, old, at(0));
         assertThat(only().announcement().drives()).containsExactly(missed, other);
 
@@ -472,7 +478,8 @@ class RosterTest {
 
     private void announceAny(RegistrationId session, NodeId id, int address, Instant now) {
         try {
-            roster.announce(session, new Announcement(id, NodeRole.STORAGE, "h:" + address, "", List.of(), "", ""), now);
+            roster.announce(
+                    session, new Announcement(id, NodeRole.STORAGE, "h:" + address, "", List.of(), "", ""), now);
         } catch (AnnouncementRefusedException expected) {
             assertThat(expected).hasMessageContaining(id.toString());
         }

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.blob;
 
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
-import dev.anvil.runtime.setting.InvalidSettingException;
+
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -22,10 +22,18 @@ public record ShardAgeSettings(
     static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(15);
 
     void validate() {
-throwIf(commitAge.isNegative() || commitAge.isZero(), "ANVIL_COMMIT_AGE", commitAge, "choose a duration such as 24h");
-throwIf(sweepAge.compareTo(commitAge) <= 0, "ANVIL_SWEEP_AGE", sweepAge, "choose a duration longer than ANVIL_COMMIT_AGE (" + commitAge
-                            + "), otherwise the sweep would delete shards that a commit may still refer to");
-throwIf(reclaimDelay.isNegative(), "ANVIL_RECLAIM_DELAY", reclaimDelay, "choose a duration such as 30s");
+        throwIf(
+                commitAge.isNegative() || commitAge.isZero(),
+                "ANVIL_COMMIT_AGE",
+                commitAge,
+                "choose a duration such as 24h");
+        throwIf(
+                sweepAge.compareTo(commitAge) <= 0,
+                "ANVIL_SWEEP_AGE",
+                sweepAge,
+                "choose a duration longer than ANVIL_COMMIT_AGE (" + commitAge
+                        + "), otherwise the sweep would delete shards that a commit may still refer to");
+        throwIf(reclaimDelay.isNegative(), "ANVIL_RECLAIM_DELAY", reclaimDelay, "choose a duration such as 30s");
     }
 
     /** Returns how long commits are remembered. A commit that is repeated after that is refused because of its age. */

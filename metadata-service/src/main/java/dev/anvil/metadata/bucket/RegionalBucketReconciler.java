@@ -111,8 +111,7 @@ final class RegionalBucketReconciler implements ServerCheck {
         SingleConnectionDataSource source = new SingleConnectionDataSource(connection, true);
         RegionalDatabase regional = new RegionalDatabase(
                 JdbcClient.create(source), new TransactionTemplate(new JdbcTransactionManager(source)));
-        String server =
-                regional.value(String.class, SERVER);
+        String server = regional.value(String.class, SERVER);
         if (server.equals(comparedServer)) {
             return true;
         }

@@ -86,7 +86,11 @@ public final class RegionalBucketRows implements RegionalBuckets {
 
     @Override
     public void setNotifications(BucketId bucket, BucketName name, @Nullable String notifications) {
-        database.update("update bucket set name = ?, notifications = ? where bucket_id = ?", name.value(), notifications, bucket.value());
+        database.update(
+                "update bucket set name = ?, notifications = ? where bucket_id = ?",
+                name.value(),
+                notifications,
+                bucket.value());
     }
 
     @Override

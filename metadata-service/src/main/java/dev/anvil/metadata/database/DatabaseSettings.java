@@ -1,6 +1,7 @@
 package dev.anvil.metadata.database;
 
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -44,7 +45,11 @@ record DatabaseSettings(
                     "identical to GLOBAL_DATABASE_URL",
                     "create a database of its own for the region; both may live on one server");
         }
-throwIf(poolSize < 2 || poolSize > MAX_POOL_SIZE, "ANVIL_DATABASE_POOLSIZE", poolSize, "choose a number from 2 to " + MAX_POOL_SIZE);
+        throwIf(
+                poolSize < 2 || poolSize > MAX_POOL_SIZE,
+                "ANVIL_DATABASE_POOLSIZE",
+                poolSize,
+                "choose a number from 2 to " + MAX_POOL_SIZE);
     }
 
     @Override

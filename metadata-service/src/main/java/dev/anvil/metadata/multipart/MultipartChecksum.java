@@ -1,12 +1,12 @@
 package dev.anvil.metadata.multipart;
 
-import java.nio.ByteBuffer;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.checksum.XxHash;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ETag;
 import dev.anvil.model.crypto.Hashes;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
@@ -42,8 +42,9 @@ final class MultipartChecksum {
 
     private static StoredChecksum composite(Checksum.Algorithm algorithm, List<Part> parts) {
         ByteBuffer all = ByteBuffer.allocate(parts.size() * algorithm.length());
-parts.forEach(part -> all.put(find(algorithm, part.checksums()).orElseThrow().bytes()));
-byte[] concatenated = all.array();
+        parts.forEach(
+                part -> all.put(find(algorithm, part.checksums()).orElseThrow().bytes()));
+        byte[] concatenated = all.array();
         byte[] value = switch (algorithm) {
             case SHA1 -> Hashes.digest("SHA-1").digest(concatenated);
             case SHA256 -> Hashes.digest("SHA-256").digest(concatenated);

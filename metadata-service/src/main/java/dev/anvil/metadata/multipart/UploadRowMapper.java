@@ -1,11 +1,9 @@
 package dev.anvil.metadata.multipart;
 
-import java.util.Map;
-import java.util.HashMap;
-import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.catalogue.listing.UploadId;
 import dev.anvil.catalogue.multipart.Part;
+import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
 import dev.anvil.model.AppId;
 import dev.anvil.model.Checksum;
@@ -14,6 +12,8 @@ import dev.anvil.model.ObjectKey;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +52,14 @@ final class UploadRowMapper {
                 ObjectMetadataJsonCodec.checksums(row.getString("checksums")));
     }
 
-/** Returns the parameters bucket, key and upload. */
-static Map<String, @Nullable Object> parameters(UploadRef upload) {
-return new HashMap<>(Map.of("bucket", upload.bucket().value(), "key", upload.key().value(), "upload", upload.id().value()));
-}
+    /** Returns the parameters bucket, key and upload. */
+    static Map<String, @Nullable Object> parameters(UploadRef upload) {
+        return new HashMap<>(Map.of(
+                "bucket",
+                upload.bucket().value(),
+                "key",
+                upload.key().value(),
+                "upload",
+                upload.id().value()));
+    }
 }

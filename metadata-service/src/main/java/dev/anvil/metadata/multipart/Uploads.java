@@ -26,7 +26,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -124,7 +123,8 @@ public final class Uploads {
     public PartPage parts(UploadRef upload, int after, int limit) {
         PageLimit.require(limit);
         Upload found = lookUp(upload);
-        List<Part> parts = database.list(UploadRowMapper::part, """
+        List<Part> parts = database.list(
+                UploadRowMapper::part, """
                                 select part_number, size, etag, modified, checksums from upload_part
                                 where bucket_id = ? and upload_id = ? and part_number > ?
                                 order by part_number limit ?""", upload.bucket().value(), upload.id().value(), after, limit + 1);

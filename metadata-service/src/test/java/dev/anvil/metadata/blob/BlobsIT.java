@@ -224,7 +224,15 @@ class BlobsIT {
         BlobLayout named = RegionalCatalogue.blob(10);
         BlobLayout layout = new BlobLayout(named.blob(), 10, named.scheme(), 1024, shards);
         ObjectCommit commit = commit(bucket, "strays", 10);
-        CATALOGUE.commits.commit(new ObjectCommit(bucket, commit.key(), commit.version(), new StoredContent(10, commit.content().etag(), List.of(), layout), commit.attributes(), commit.preconditions(), null, null));
+        CATALOGUE.commits.commit(new ObjectCommit(
+                bucket,
+                commit.key(),
+                commit.version(),
+                new StoredContent(10, commit.content().etag(), List.of(), layout),
+                commit.attributes(),
+                commit.preconditions(),
+                null,
+                null));
         assertThat(CATALOGUE.repairs()).contains(layout.blob());
         for (ShardPlacement slot : layout.shards().values()) {
             assertThat(garbage(slot.drive(), slot.shard())).isEmpty();
@@ -307,7 +315,15 @@ class BlobsIT {
     private BlobLayout put(String key) {
         BlobLayout blob = RegionalCatalogue.blob(10, AN_HOUR_AGO);
         ObjectCommit commit = commit(bucket, key, 10);
-        CATALOGUE.commits.commit(new ObjectCommit(bucket, commit.key(), commit.version(), new StoredContent(10, commit.content().etag(), List.of(), blob), commit.attributes(), commit.preconditions(), null, null));
+        CATALOGUE.commits.commit(new ObjectCommit(
+                bucket,
+                commit.key(),
+                commit.version(),
+                new StoredContent(10, commit.content().etag(), List.of(), blob),
+                commit.attributes(),
+                commit.preconditions(),
+                null,
+                null));
         return blob;
     }
 

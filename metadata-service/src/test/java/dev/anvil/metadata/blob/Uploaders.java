@@ -101,7 +101,15 @@ final class Uploaders {
         if (parts.isEmpty()) {
             return;
         }
-        UploadCompletion completion = new UploadCompletion(upload, RegionalCatalogue.versionId(), parts, Preconditions.NONE, List.of(), OptionalLong.empty(), null, null);
+        UploadCompletion completion = new UploadCompletion(
+                upload,
+                RegionalCatalogue.versionId(),
+                parts,
+                Preconditions.NONE,
+                List.of(),
+                OptionalLong.empty(),
+                null,
+                null);
         Step send = _ -> SimulationState.allowRefusal(() -> send(completion), "NO_SUCH_UPLOAD", "INVALID_PART");
         rest.add(send);
         if (state.random().nextInt(3) == 0) {

@@ -95,12 +95,21 @@ final class HistoryFixture implements AutoCloseable {
 
     void putMultipart(BucketId bucket, String key, long size) {
         ObjectKey name = new ObjectKey(key);
-        Upload begun = catalogue.uploads.create(new NewUpload(bucket, name, ObjectAttributes.NONE, null, false, null, null));
+        Upload begun =
+                catalogue.uploads.create(new NewUpload(bucket, name, ObjectAttributes.NONE, null, false, null, null));
         UploadRef upload = new UploadRef(bucket, name, begun.id());
         ETag etag = RegionalCatalogue.etag(size);
         catalogue.uploads.commitPart(
                 new PartCommit(upload, 1, new StoredContent(size, etag, List.of(), RegionalCatalogue.blob(size))));
-        catalogue.completions.complete(new UploadCompletion(upload, RegionalCatalogue.versionId(), List.of(new CompletedPart(1, etag, List.of())), Preconditions.NONE, List.of(), OptionalLong.empty(), null, null));
+        catalogue.completions.complete(new UploadCompletion(
+                upload,
+                RegionalCatalogue.versionId(),
+                List.of(new CompletedPart(1, etag, List.of())),
+                Preconditions.NONE,
+                List.of(),
+                OptionalLong.empty(),
+                null,
+                null));
     }
 
     void tag(BucketId bucket, String key, String value) {

@@ -57,7 +57,15 @@ final class CatalogueKeys implements Keys {
     public Change put(Place place, String value, @Nullable String ifMatch, @Nullable String ifNoneMatch) {
         // Some objects are empty, because their commits are remembered differently.
         long size = ifNoneMatch == null ? 100 : 0;
-        ObjectCommit commit = new ObjectCommit(bucket(place), new ObjectKey(place.key()), RegionalCatalogue.versionId(), new StoredContent(size, new ETag(value), List.of(), size == 0 ? null : RegionalCatalogue.blob(size)), ObjectAttributes.NONE, new Preconditions(ifMatch, ifNoneMatch, null, null, null), null, null);
+        ObjectCommit commit = new ObjectCommit(
+                bucket(place),
+                new ObjectKey(place.key()),
+                RegionalCatalogue.versionId(),
+                new StoredContent(size, new ETag(value), List.of(), size == 0 ? null : RegionalCatalogue.blob(size)),
+                ObjectAttributes.NONE,
+                new Preconditions(ifMatch, ifNoneMatch, null, null, null),
+                null,
+                null);
         return () -> ask(() -> catalogue.commits.commit(commit).etag().value());
     }
 
@@ -101,7 +109,15 @@ final class CatalogueKeys implements Keys {
                 ref,
                 number,
                 new StoredContent(PART_BYTES, new ETag(part), List.of(), RegionalCatalogue.blob(PART_BYTES)))));
-        UploadCompletion completion = new UploadCompletion(ref, RegionalCatalogue.versionId(), List.of(new CompletedPart(number, new ETag(part), List.of())), Preconditions.NONE, List.of(), OptionalLong.empty(), null, null);
+        UploadCompletion completion = new UploadCompletion(
+                ref,
+                RegionalCatalogue.versionId(),
+                List.of(new CompletedPart(number, new ETag(part), List.of())),
+                Preconditions.NONE,
+                List.of(),
+                OptionalLong.empty(),
+                null,
+                null);
         return () -> ask(() -> catalogue.completions.complete(completion).etag().value());
     }
 

@@ -165,7 +165,15 @@ class ListingIT {
                 List.of(List.of(), List.of(whole), List.of(composite), List.of(whole, composite));
         for (int i = 0; i < kinds.size(); i++) {
             Map<ObjectHeader, String> headers = i == 1 ? Map.of(ObjectHeader.STORAGE_CLASS, "GLACIER") : Map.of();
-            CATALOGUE.commits.commit(new ObjectCommit(bucket, new ObjectKey("\u0001\u00e4/" + i), RegionalCatalogue.versionId(), new StoredContent(i + 1, RegionalCatalogue.etag(i), kinds.get(i), RegionalCatalogue.blob(i + 1)), ObjectAttributes.of(headers, Map.of(), List.of()), Preconditions.NONE, null, null));
+            CATALOGUE.commits.commit(new ObjectCommit(
+                    bucket,
+                    new ObjectKey("\u0001\u00e4/" + i),
+                    RegionalCatalogue.versionId(),
+                    new StoredContent(i + 1, RegionalCatalogue.etag(i), kinds.get(i), RegionalCatalogue.blob(i + 1)),
+                    ObjectAttributes.of(headers, Map.of(), List.of()),
+                    Preconditions.NONE,
+                    null,
+                    null));
         }
 
         assertThat(CATALOGUE

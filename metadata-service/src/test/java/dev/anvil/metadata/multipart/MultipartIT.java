@@ -195,7 +195,15 @@ class MultipartIT {
         refused("INVALID_PART", () -> complete(2, 4));
         refused(
                 "INVALID_PART",
-                () -> CATALOGUE.completions.complete(new UploadCompletion(upload, versionId(), List.of(new CompletedPart(2, etag("other"), List.of())), Preconditions.NONE, List.of(), OptionalLong.empty(), null, null)));
+                () -> CATALOGUE.completions.complete(new UploadCompletion(
+                        upload,
+                        versionId(),
+                        List.of(new CompletedPart(2, etag("other"), List.of())),
+                        Preconditions.NONE,
+                        List.of(),
+                        OptionalLong.empty(),
+                        null,
+                        null)));
         refused("PART_TOO_SMALL", () -> complete(1, 2));
         complete(2, 3);
     }
@@ -216,7 +224,15 @@ class MultipartIT {
     }
 
     private CommittedVersion completeWithSize(long size) {
-        return CATALOGUE.completions.complete(new UploadCompletion(upload, versionId(), List.of(new CompletedPart(1, etag(1), List.of())), Preconditions.NONE, List.of(), OptionalLong.of(size), null, null));
+        return CATALOGUE.completions.complete(new UploadCompletion(
+                upload,
+                versionId(),
+                List.of(new CompletedPart(1, etag(1), List.of())),
+                Preconditions.NONE,
+                List.of(),
+                OptionalLong.of(size),
+                null,
+                null));
     }
 
     @Test
@@ -430,8 +446,8 @@ class MultipartIT {
     }
 
     private static UploadRef begin(BucketId bucket, String key) {
-        Upload begun =
-                CATALOGUE.uploads.create(new NewUpload(bucket, new ObjectKey(key), ATTRIBUTES, null, false, null, null));
+        Upload begun = CATALOGUE.uploads.create(
+                new NewUpload(bucket, new ObjectKey(key), ATTRIBUTES, null, false, null, null));
         UploadRef ref = new UploadRef(bucket, new ObjectKey(key), begun.id());
         assertThat(CATALOGUE.uploads.lookUp(ref)).isEqualTo(begun);
         return ref;
@@ -456,13 +472,21 @@ class MultipartIT {
         for (int number : numbers) {
             parts.add(new CompletedPart(number, etag(number), List.of()));
         }
-        return CATALOGUE.completions.complete(
-                new UploadCompletion(upload, versionId(), parts, preconditions, List.of(), OptionalLong.empty(), null, null));
+        return CATALOGUE.completions.complete(new UploadCompletion(
+                upload, versionId(), parts, preconditions, List.of(), OptionalLong.empty(), null, null));
     }
 
     private static UploadCompletion sum(UploadRef ref, List<StoredChecksum> part, List<StoredChecksum> whole) {
-        return new UploadCompletion(ref, versionId(), List.of(new CompletedPart(
-                        1, etag(1), part.stream().map(StoredChecksum::checksum).toList())), Preconditions.NONE, whole, OptionalLong.empty(), null, null);
+        return new UploadCompletion(
+                ref,
+                versionId(),
+                List.of(new CompletedPart(
+                        1, etag(1), part.stream().map(StoredChecksum::checksum).toList())),
+                Preconditions.NONE,
+                whole,
+                OptionalLong.empty(),
+                null,
+                null);
     }
 
     private static List<String> walk(BucketId bucket, String delimiter, int limit) {

@@ -245,7 +245,15 @@ class ConcurrencyIT {
             if (random.nextInt(4) == 0) {
                 catalogue.uploads.abort(ref);
             } else {
-                UploadCompletion completion = new UploadCompletion(ref, RegionalCatalogue.versionId(), parts, Preconditions.NONE, List.of(), OptionalLong.empty(), null, null);
+                UploadCompletion completion = new UploadCompletion(
+                        ref,
+                        RegionalCatalogue.versionId(),
+                        parts,
+                        Preconditions.NONE,
+                        List.of(),
+                        OptionalLong.empty(),
+                        null,
+                        null);
                 CommittedVersion first = catalogue.completions.complete(completion);
                 assertThat(catalogue.completions.complete(completion)).isEqualTo(first);
             }

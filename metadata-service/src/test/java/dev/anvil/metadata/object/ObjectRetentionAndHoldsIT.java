@@ -44,7 +44,15 @@ final class ObjectRetentionAndHoldsIT {
         ObjectCommit plain = commit(bucket, "k", 1);
         return CATALOGUE
                 .commits
-                .commit(new ObjectCommit(plain.bucket(), plain.key(), plain.version(), plain.content(), ObjectAttributes.NONE.with(guards), plain.preconditions(), null, null))
+                .commit(new ObjectCommit(
+                        plain.bucket(),
+                        plain.key(),
+                        plain.version(),
+                        plain.content(),
+                        ObjectAttributes.NONE.with(guards),
+                        plain.preconditions(),
+                        null,
+                        null))
                 .version();
     }
 

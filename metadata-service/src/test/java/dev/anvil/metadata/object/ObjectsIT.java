@@ -83,7 +83,15 @@ class ObjectsIT {
         StoredChecksum checksum =
                 StoredChecksum.ofFullObject(new Checksum(Checksum.Algorithm.CRC32C, new byte[] {1, 2, 3, 4}));
         BlobLayout blob = blob(1234);
-        ObjectCommit commit = new ObjectCommit(bucket, new ObjectKey("ein/Schlüssel +%\u0001\uD83D\uDE00"), versionId(), new StoredContent(1234, etag("x"), List.of(checksum), blob), attributes, Preconditions.NONE, AppId.create(), null);
+        ObjectCommit commit = new ObjectCommit(
+                bucket,
+                new ObjectKey("ein/Schlüssel +%\u0001\uD83D\uDE00"),
+                versionId(),
+                new StoredContent(1234, etag("x"), List.of(checksum), blob),
+                attributes,
+                Preconditions.NONE,
+                AppId.create(),
+                null);
 
         CommittedVersion committed = CATALOGUE.commits.commit(commit);
         ResolvedVersion found = CATALOGUE.lookups.lookUp(bucket, commit.key(), null, ByteSelection.ALL);

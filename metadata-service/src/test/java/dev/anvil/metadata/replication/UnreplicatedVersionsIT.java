@@ -532,7 +532,15 @@ final class UnreplicatedVersionsIT {
     }
 
     private static void complete(UploadRef upload) {
-        CATALOGUE.completions.complete(new UploadCompletion(upload, RegionalCatalogue.versionId(), List.of(new CompletedPart(1, RegionalCatalogue.etag("part"), List.of())), Preconditions.NONE, List.of(), OptionalLong.empty(), null, null));
+        CATALOGUE.completions.complete(new UploadCompletion(
+                upload,
+                RegionalCatalogue.versionId(),
+                List.of(new CompletedPart(1, RegionalCatalogue.etag("part"), List.of())),
+                Preconditions.NONE,
+                List.of(),
+                OptionalLong.empty(),
+                null,
+                null));
     }
 
     private static BlobId blobOf(ObjectVersion version) {

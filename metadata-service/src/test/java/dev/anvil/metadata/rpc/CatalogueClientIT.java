@@ -88,7 +88,8 @@ class CatalogueClientIT {
                 .with(new VersionProtection(retention, false, new Encryption.CustomerKey("salt", "check")))
                 .withAcl("{}");
         StoredContent content = content(100);
-        CommittedVersion committed = objects.commit(new ObjectCommit(bucket, KEY, RegionalCatalogue.versionId(), content, attributes, Preconditions.NONE, null, null));
+        CommittedVersion committed = objects.commit(new ObjectCommit(
+                bucket, KEY, RegionalCatalogue.versionId(), content, attributes, Preconditions.NONE, null, null));
 
         ObjectVersion found = (ObjectVersion) objects.lookUp(bucket, KEY, null, ByteSelection.ALL);
         assertThat(found.attributes()).isEqualTo(attributes);
@@ -123,7 +124,15 @@ class CatalogueClientIT {
         List<CompletedPart> parts = uploads.listParts(reference, 0, 10).parts().stream()
                 .map(part -> new CompletedPart(part.number(), part.etag(), List.of()))
                 .toList();
-        CommittedVersion committed = uploads.complete(new UploadCompletion(reference, RegionalCatalogue.versionId(), parts, Preconditions.NONE, List.of(), OptionalLong.of(PART_BYTES + 7), null, null));
+        CommittedVersion committed = uploads.complete(new UploadCompletion(
+                reference,
+                RegionalCatalogue.versionId(),
+                parts,
+                Preconditions.NONE,
+                List.of(),
+                OptionalLong.of(PART_BYTES + 7),
+                null,
+                null));
         assertThat(committed.size()).isEqualTo(PART_BYTES + 7);
         assertThat(objects.parts(bucket, KEY, null, 0, 10).parts()).hasSize(2);
     }

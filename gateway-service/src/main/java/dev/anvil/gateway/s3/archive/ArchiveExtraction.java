@@ -266,7 +266,15 @@ public final class ArchiveExtraction {
     private CommittedVersion store(NewObject object, InputStream bytes) throws IOException {
         try (BodyStream body = DigestingBodyStreamFactory.openOnCallingThread(bytes, CHECKSUMS)) {
             StoredContent content = contents.write(body, object.dataKey()).toStoredContent(CHECKSUMS);
-            ObjectCommit commit = new ObjectCommit(object.staging(), object.key(), VersionId.create(clock.instant()), content, object.attributes(), Preconditions.NONE, object.writer(), null);
+            ObjectCommit commit = new ObjectCommit(
+                    object.staging(),
+                    object.key(),
+                    VersionId.create(clock.instant()),
+                    content,
+                    object.attributes(),
+                    Preconditions.NONE,
+                    object.writer(),
+                    null);
             return contents.commit(content, () -> objects.commit(commit));
         }
     }

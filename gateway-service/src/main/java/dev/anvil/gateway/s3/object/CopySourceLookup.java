@@ -2,8 +2,8 @@ package dev.anvil.gateway.s3.object;
 
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.cache.BucketLookup;
+import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.ExpectedBucketOwnerCheck;
 import dev.anvil.gateway.s3.PastBucket;
 import dev.anvil.gateway.s3.S3Request;

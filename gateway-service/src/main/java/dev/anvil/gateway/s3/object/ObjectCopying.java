@@ -194,7 +194,15 @@ public final class ObjectCopying {
                 content,
                 () -> bucketRetry.call(
                         target.bucket(),
-                        bucket -> objects.commit(new ObjectCommit(bucket.id(), target.key(), version, content, encryptedAttributes, target.conditions(), target.writer(), null))));
+                        bucket -> objects.commit(new ObjectCommit(
+                                bucket.id(),
+                                target.key(),
+                                version,
+                                content,
+                                encryptedAttributes,
+                                target.conditions(),
+                                target.writer(),
+                                null))));
     }
 
     /** The copy has the same checksum algorithm as its source, over all bytes. */

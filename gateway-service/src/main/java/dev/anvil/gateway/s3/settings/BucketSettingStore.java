@@ -2,9 +2,9 @@ package dev.anvil.gateway.s3.settings;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
-import dev.anvil.gateway.catalogue.BucketCatalogue;
-import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.cache.BucketLookup;
+import dev.anvil.gateway.cache.CatalogueChangeListeners;
+import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.UnreadHeaderCheck;
 import dev.anvil.s3.error.S3ErrorCode;

@@ -19,4 +19,5 @@ public record NewUpload(
         ObjectAttributes attributes,
         Checksum.@Nullable Algorithm checksumAlgorithm,
         boolean fullObjectChecksum,
-}
+        @Nullable AppId initiatedBy,
+        @Nullable OriginalVersion original) {}

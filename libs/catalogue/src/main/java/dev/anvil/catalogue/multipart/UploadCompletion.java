@@ -22,7 +22,8 @@ public record UploadCompletion(
         Preconditions preconditions,
         List<StoredChecksum> checksums,
         OptionalLong size,
-
+        @Nullable AppId writtenBy,
+        @Nullable Instant originalModified) {
     public UploadCompletion {
         parts = List.copyOf(parts);
         checksums = List.copyOf(checksums);

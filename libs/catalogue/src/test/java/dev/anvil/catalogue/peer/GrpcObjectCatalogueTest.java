@@ -152,8 +152,13 @@ final class GrpcObjectCatalogueTest {
         }
         BlobLayout blob = new BlobLayout(BlobId.create(NOW), 5_000_000, new RedundancyScheme(4, 2), 262_144, shards);
         Checksum checksum = new Checksum(Checksum.Algorithm.CRC32C, new byte[] {1, 2, 3, 4});
-        return new ObjectCommit(BucketId.create(), new ObjectKey("a/kéy"), VersionId.create(NOW), new StoredContent(
-                        5_000_000, new ETag("0".repeat(32)), List.of(StoredChecksum.ofFullObject(checksum)), blob), ObjectAttributes.of(
+        return new ObjectCommit(
+                BucketId.create(),
+                new ObjectKey("a/kéy"),
+                VersionId.create(NOW),
+                new StoredContent(
+                        5_000_000, new ETag("0".repeat(32)), List.of(StoredChecksum.ofFullObject(checksum)), blob),
+                ObjectAttributes.of(
                                 Map.of(
                                         ObjectHeader.CONTENT_TYPE,
                                         "text/plain",
@@ -163,7 +168,10 @@ final class GrpcObjectCatalogueTest {
                                         "STANDARD_IA"),
                                 Map.of("colour", "grün"),
                                 List.of(new Tag("k", "")))
-                        .withAcl("a list"), Preconditions.onTag("*", null), null, null);
+                        .withAcl("a list"),
+                Preconditions.onTag("*", null),
+                null,
+                null);
     }
 
     @Test

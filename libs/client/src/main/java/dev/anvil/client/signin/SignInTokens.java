@@ -1,10 +1,8 @@
 package dev.anvil.client.signin;
 
-import dev.anvil.client.Json;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
+import dev.anvil.client.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -24,8 +22,8 @@ public record SignInTokens(String idToken, String refreshToken) {
         String[] parts = idToken.split("\\.", -1);
         if (parts.length == 3) {
             try {
-                JsonObject claims = Json.parseObject(
-                                new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8));
+                JsonObject claims =
+                        Json.parseObject(new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8));
                 for (String claim : new String[] {"preferred_username", "email", "sub"}) {
                     JsonElement value = claims.get(claim);
                     if (value != null

@@ -1,8 +1,7 @@
 package dev.anvil.libp2p.exchange;
 
-import io.netty.buffer.ByteBufUtil;
-import dev.anvil.libp2p.wire.FrameEncoder;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;

@@ -72,7 +72,7 @@ public final class Host implements AutoCloseable {
         Ping.register(protocols);
         Identify.register(protocols, key.publicKey(), settings.agent(), this::addresses);
         // Persistent connections dial again at once when a peer is lost.
-events.add((_, _) -> persistentConnections.forEach(PersistentConnection::connectionsChanged));
+        events.add((_, _) -> persistentConnections.forEach(PersistentConnection::connectionsChanged));
     }
 
     /** Starts to listen on all addresses. Fails if one of them is not available. */
@@ -107,7 +107,6 @@ events.add((_, _) -> persistentConnections.forEach(PersistentConnection::connect
     public List<Multiaddr> listenAddresses() {
         return bound.stream().flatMap(WildcardAddresses::dialable).distinct().toList();
     }
-
 
     /** Registers a handler for streams that peers open with this protocol. */
     public void addStreamHandler(String protocol, int maxStreamsPerConnection, StreamHandler handler) {

@@ -53,7 +53,12 @@ public final class PublicKey {
     public boolean verifies(byte[] signature, byte[]... parts) {
         try {
             byte[] data = key.getData().toByteArray();
-return switch (key.getType()) { case Ed25519 -> Ed25519.verify(data, signature, parts); case ECDSA -> JcaVerifier.verify("EC", "SHA256withECDSA", data, signature, parts); case RSA -> JcaVerifier.verify("RSA", "SHA256withRSA", data, signature, parts); case Secp256k1 -> Secp256k1.verify(data, signature, parts); };
+            return switch (key.getType()) {
+                case Ed25519 -> Ed25519.verify(data, signature, parts);
+                case ECDSA -> JcaVerifier.verify("EC", "SHA256withECDSA", data, signature, parts);
+                case RSA -> JcaVerifier.verify("RSA", "SHA256withRSA", data, signature, parts);
+                case Secp256k1 -> Secp256k1.verify(data, signature, parts);
+            };
         } catch (GeneralSecurityException | RuntimeException _) {
             // Providers throw various exceptions for malformed input. All of them mean that the signature is invalid.
             return false;

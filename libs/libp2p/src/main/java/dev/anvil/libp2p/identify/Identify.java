@@ -1,16 +1,14 @@
 package dev.anvil.libp2p.identify;
 
-import java.util.List;
-import java.util.function.Supplier;
 import com.google.protobuf.ByteString;
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.hostkey.PublicKey;
-import dev.anvil.libp2p.wire.pb.IdentifyMessage;
-import dev.anvil.libp2p.transport.Connection;
 import dev.anvil.libp2p.transport.ProtocolRegistry;
 import dev.anvil.libp2p.wire.FrameEncoder;
+import dev.anvil.libp2p.wire.pb.IdentifyMessage;
 import io.netty.handler.codec.quic.QuicStreamChannel;
-import java.util.function.Function;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** The answering side of the identify protocol. */
 public final class Identify {
@@ -20,7 +18,7 @@ public final class Identify {
     public static final String PUSH_PROTOCOL = "/ipfs/id/push/1.0.0";
 
     private static final String PROTOCOL_VERSION = "ipfs/0.1.0";
-private static final int MAX_STREAMS = 2;
+    private static final int MAX_STREAMS = 2;
 
     private Identify() {}
 
@@ -28,12 +26,21 @@ private static final int MAX_STREAMS = 2;
      * Registers the handler that answers with this host's description, which contains the peer's address as seen by
      * this host.
      */
-    public static void register(ProtocolRegistry protocols, PublicKey key, String agent, Supplier<List<Multiaddr>> addresses) {
+    public static void register(
+            ProtocolRegistry protocols, PublicKey key, String agent, Supplier<List<Multiaddr>> addresses) {
         protocols.add(PROTOCOL, MAX_STREAMS, (connection, _, stream) -> {
             stream.pipeline().addLast(new InboundDataDiscardHandler());
-            IdentifyMessage.Builder message = IdentifyMessage.newBuilder().setPublicKey(ByteString.copyFrom(key.encoded())).setProtocolVersion(PROTOCOL_VERSION).setAgentVersion(agent).addAllProtocols(protocols.names()).setObservedAddr(ByteString.copyFrom(Multiaddr.of(connection.remoteAddress()).encode()));
-for (Multiaddr address : addresses.get()) { message.addListenAddrs(ByteString.copyFrom(address.withoutPeer().encode())); }
-writeMessage(stream, message.build().toByteArray());
+            IdentifyMessage.Builder message = IdentifyMessage.newBuilder()
+                    .setPublicKey(ByteString.copyFrom(key.encoded()))
+                    .setProtocolVersion(PROTOCOL_VERSION)
+                    .setAgentVersion(agent)
+                    .addAllProtocols(protocols.names())
+                    .setObservedAddr(ByteString.copyFrom(
+                            Multiaddr.of(connection.remoteAddress()).encode()));
+            for (Multiaddr address : addresses.get()) {
+                message.addListenAddrs(ByteString.copyFrom(address.withoutPeer().encode()));
+            }
+            writeMessage(stream, message.build().toByteArray());
         });
         protocols.add(
                 PUSH_PROTOCOL,

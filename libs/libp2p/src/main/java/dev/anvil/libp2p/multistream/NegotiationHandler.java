@@ -1,6 +1,5 @@
 package dev.anvil.libp2p.multistream;
 
-import java.util.function.Consumer;
 import dev.anvil.libp2p.wire.FrameEncoder;
 import dev.anvil.libp2p.wire.MalformedWireException;
 import dev.anvil.libp2p.wire.Varint;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,15 +28,15 @@ abstract class NegotiationHandler extends ByteToMessageDecoder {
     private static final int MAX_LINE_BYTES = 1024;
 
     private final Duration timeout;
-private final Consumer<String> installer;
+    private final Consumer<String> installer;
     private boolean started;
     private boolean protocolConfirmed;
     private boolean done;
     private @Nullable Future<?> deadline;
 
     /** @param installer adds the handlers of the protocol that was agreed */
-NegotiationHandler(Duration timeout, Consumer<String> installer) {
-this.installer = installer;
+    NegotiationHandler(Duration timeout, Consumer<String> installer) {
+        this.installer = installer;
         this.timeout = timeout;
     }
 
@@ -47,7 +47,6 @@ this.installer = installer;
     abstract void line(ChannelHandlerContext context, String line) throws IOException;
 
     abstract void failed(Throwable cause);
-
 
     static void writeLine(ChannelHandlerContext context, String line) {
         context.write(FrameEncoder.ofLine(context.alloc(), line));

@@ -38,7 +38,6 @@ public final class ProtocolProposer extends NegotiationHandler {
         context.flush();
     }
 
-
     @Override
     void failed(Throwable cause) {
         failureHandler.accept(cause);

@@ -42,7 +42,6 @@ public final class ProtocolResponder extends NegotiationHandler {
         context.flush();
     }
 
-
     @Override
     void failed(Throwable cause) {
         log.debug("Protocol negotiation failed: {}", cause.toString());

@@ -1,11 +1,10 @@
 package dev.anvil.libp2p.identify;
 
-import io.netty.buffer.ByteBufUtil;
 import dev.anvil.libp2p.transport.Connection;
 import dev.anvil.libp2p.wire.FrameDecoder;
-import dev.anvil.libp2p.wire.FrameEncoder;
 import dev.anvil.libp2p.wire.pb.IdentifyMessage;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.util.List;
