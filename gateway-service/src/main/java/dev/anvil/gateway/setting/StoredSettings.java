@@ -1,5 +1,6 @@
 package dev.anvil.gateway.setting;
 
+import org.springframework.stereotype.Component;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.github.benmanes.caffeine.cache.Ticker;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
  * The stored settings, read when they are needed and at most once a second, because requests without credentials need
  * them too. While the catalogue is not available, the last known ones are used.
  */
+@Component
 public final class StoredSettings {
     static final Duration MAX_AGE = Duration.ofSeconds(1);
 

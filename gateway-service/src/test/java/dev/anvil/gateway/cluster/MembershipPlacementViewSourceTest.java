@@ -27,7 +27,7 @@ final class MembershipPlacementViewSourceTest {
                 "",
                 state,
                 Instant.EPOCH,
-                List.of(new DriveView(drive, 100, 0, writable, readable)));
+                List.of(new DriveView(drive, 100, 0, writable, readable)), false);
     }
 
     private DriveState stateOf(NodeView... nodes) {

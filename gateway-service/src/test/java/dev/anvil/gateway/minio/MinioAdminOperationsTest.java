@@ -342,6 +342,6 @@ class MinioAdminOperationsTest {
                 Instant.EPOCH,
                 List.of(
                         new DriveView(DriveId.create(), 10, 1, true, true),
-                        new DriveView(DriveId.create(), 10, 1, true, true)));
+                        new DriveView(DriveId.create(), 10, 1, true, true)), false);
     }
 }

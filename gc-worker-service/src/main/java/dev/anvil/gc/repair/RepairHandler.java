@@ -1,5 +1,7 @@
 package dev.anvil.gc.repair;
 
+import dev.anvil.gc.blob.LostDriveDetector;
+import org.springframework.stereotype.Component;
 import dev.anvil.blob.BlobRepairer;
 import dev.anvil.blob.ShardDamage;
 import dev.anvil.blob.ShardException;
@@ -37,6 +39,7 @@ import org.slf4j.LoggerFactory;
  * Otherwise every shard is read, and those that are corrupt, missing or on a lost drive are reconstructed. A drive that
  * does not answer is not a loss, since it may return with its shards.
  */
+@Component
 final class RepairHandler implements TaskHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RepairHandler.class);
 
@@ -47,7 +50,7 @@ final class RepairHandler implements TaskHandler {
     private final BlobRepairer repairer;
     private final ShardCheck check;
     private final TargetDriveSelector targets;
-    private final Predicate<DriveId> isLost;
+    private final LostDriveDetector lostDrives;
     private final RetryDelay retryDelay;
     private final InstantSource clock;
 
@@ -56,14 +59,14 @@ final class RepairHandler implements TaskHandler {
             BlobRepairer repairer,
             ShardCheck check,
             TargetDriveSelector targets,
-            Predicate<DriveId> isLost,
+            LostDriveDetector lostDrives,
             RetryDelay retryDelay,
             InstantSource clock) {
         this.catalogue = catalogue;
         this.repairer = repairer;
         this.check = check;
         this.targets = targets;
-        this.isLost = isLost;
+        this.lostDrives = lostDrives;
         this.retryDelay = retryDelay;
         this.clock = clock;
     }
@@ -106,7 +109,7 @@ final class RepairHandler implements TaskHandler {
     private void examine(BlobLayout layout, Findings findings, LeaseCheck lease) throws InterruptedException {
         layout.missingSlots().forEach(slot -> findings.addLost(slot, Optional.empty()));
         layout.shards().forEach((slot, shard) -> {
-            if (isLost.test(shard.drive())) {
+            if (lostDrives.isLost(shard.drive())) {
                 findings.addLost(slot, Optional.of(shard));
             }
         });

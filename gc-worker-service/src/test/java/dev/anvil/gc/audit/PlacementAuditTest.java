@@ -210,7 +210,7 @@ class PlacementAuditTest {
         List<DriveId> holding = drives(7).subList(0, 6);
         placements.add(holding);
         NodeView worker = new NodeView(
-                NodeId.create(), NodeRole.GC_WORKER, new HostPort("127.0.0.1", 2), "", NodeState.UP, now, List.of());
+                NodeId.create(), NodeRole.GC_WORKER, new HostPort("127.0.0.1", 2), "", NodeState.UP, now, List.of(), false);
         List<Set<DriveId>> reports = new ArrayList<>();
         PlacementAuditScheduler schedule = new PlacementAuditScheduler(
                 audit,
@@ -249,7 +249,7 @@ class PlacementAuditTest {
                         new DriveView.Details("", "", "", Optional.ofNullable(replaced.get(id)))))
                 .toList();
         NodeView node = new NodeView(
-                NodeId.create(), NodeRole.STORAGE, new HostPort("127.0.0.1", 1), "", NodeState.UP, now, drives);
+                NodeId.create(), NodeRole.STORAGE, new HostPort("127.0.0.1", 1), "", NodeState.UP, now, drives, false);
         return ClusterView.of(1, false, List.of(node), Set.of(), lostSince);
     }
 

@@ -70,7 +70,7 @@ class HistorySpaceGuardTest {
         List<NodeView> nodes = new ArrayList<>(view("800/200/0").nodes());
         List<DriveView> away = view(SCARCE).nodes(NodeRole.STORAGE).getFirst().drives();
         nodes.add(new NodeView(
-                NodeId.create(), NodeRole.STORAGE, new HostPort("away", 1), "", NodeState.DOWN, Instant.EPOCH, away));
+                NodeId.create(), NodeRole.STORAGE, new HostPort("away", 1), "", NodeState.DOWN, Instant.EPOCH, away, false));
         view = ClusterView.of(1, false, nodes);
 
         guard(FIRST).run();
@@ -119,6 +119,6 @@ class HistorySpaceGuardTest {
     }
 
     private static NodeView node(NodeId id, NodeRole role, List<DriveView> drives) {
-        return new NodeView(id, role, new HostPort("localhost", 1), "", NodeState.UP, Instant.EPOCH, drives);
+        return new NodeView(id, role, new HostPort("localhost", 1), "", NodeState.UP, Instant.EPOCH, drives, false);
     }
 }

@@ -222,7 +222,8 @@ class RebalanceTest {
                                 drive.diskId(),
                                 space,
                                 DriveView.Details.NONE))
-                        .toList()));
+                        .toList(),
+                false));
     }
 
     @Test

@@ -1,5 +1,8 @@
 package dev.anvil.gc.repair;
 
+import java.time.Duration;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.gc.blob.LostDriveDetector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.blob.BlobRepairer;
@@ -55,7 +58,7 @@ class RepairHandlerTest {
             },
             (_, others) ->
                     seven.stream().filter(drive -> !others.contains(drive)).toList(),
-            decommissioned::contains,
+            new LostDriveDetector(() -> ClusterView.EMPTY, decommissioned::contains, Duration.ofDays(1), InstantSource.fixed(now)),
             RetryDelay.FOR_DRIVES,
             InstantSource.fixed(now));
 

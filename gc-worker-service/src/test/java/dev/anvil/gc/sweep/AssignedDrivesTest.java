@@ -67,7 +67,7 @@ class AssignedDrivesTest {
 
     private NodeId add(NodeRole role, NodeState state, List<DriveView> drives) {
         NodeId id = NodeId.create();
-        nodes.add(new NodeView(id, role, new HostPort("h", 1), "", state, Instant.EPOCH, drives));
+        nodes.add(new NodeView(id, role, new HostPort("h", 1), "", state, Instant.EPOCH, drives, false));
         return id;
     }
 }

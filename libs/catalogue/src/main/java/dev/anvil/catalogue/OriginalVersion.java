@@ -21,8 +21,4 @@ public record OriginalVersion(
     public OriginalVersion(VersionId id, @Nullable Instant modified, boolean restores) {
         this(id, modified, restores, null);
     }
-
-    public OriginalVersion(VersionId id, @Nullable Instant modified) {
-        this(id, modified, false);
-    }
 }

@@ -24,13 +24,9 @@ public final class ErasureCoderFactory {
     private final String explanation;
     private final Map<UnitCounts, ErasureCoder> coders = new ConcurrentHashMap<>();
 
-    private ErasureCoderFactory(CodingKernel kernel, String explanation) {
+    ErasureCoderFactory(CodingKernel kernel, String explanation) {
         this.kernel = kernel;
         this.explanation = explanation;
-    }
-
-    static ErasureCoderFactory of(CodingKernel kernel) {
-        return new ErasureCoderFactory(kernel, "selected");
     }
 
     /**

@@ -232,7 +232,7 @@ final class SettingMergeIT {
                 attributes,
                 commit.preconditions(),
                 null,
-                new OriginalVersion(version, now)));
+                new OriginalVersion(version, now, false)));
     }
 
     private static ObjectAttributes settings(BucketId site, VersionId version) {

@@ -206,11 +206,11 @@ final class UnreplicatedVersionsIT {
         CATALOGUE.put(former, "a", 10);
         assertThat(CATALOGUE.buckets.setVersioning(former, Versioning.ENABLED)).isTrue();
         OriginalVersion older =
-                new OriginalVersion(VersionId.NULL, Instant.now().minusSeconds(60));
+                new OriginalVersion(VersionId.NULL, Instant.now().minusSeconds(60), false);
         assertThatThrownBy(() -> CATALOGUE.commits.commit(replica(former, "a", older)))
                 .isInstanceOf(ServiceFailure.class);
         OriginalVersion newer = new OriginalVersion(
-                VersionId.NULL, Instant.now().plusSeconds(60).truncatedTo(ChronoUnit.MILLIS));
+                VersionId.NULL, Instant.now().plusSeconds(60).truncatedTo(ChronoUnit.MILLIS), false);
         CATALOGUE.commits.commit(replica(former, "a", newer));
         assertThat(CATALOGUE.get(former, "a").modified()).isEqualTo(newer.modified());
     }
@@ -235,7 +235,7 @@ final class UnreplicatedVersionsIT {
         Instant start = Instant.parse("2026-12-01T00:00:00Z");
         List<OriginalVersion> originals = new ArrayList<>(Stream.iterate(0, i -> i + 1)
                 .limit(20)
-                .map(i -> new OriginalVersion(VersionId.create(start.plusMillis(i)), start.plusMillis(i)))
+                .map(i -> new OriginalVersion(VersionId.create(start.plusMillis(i)), start.plusMillis(i), false))
                 .toList());
         List<OriginalVersion> arrivals = new ArrayList<>(originals);
         long seed = System.nanoTime();
@@ -254,7 +254,7 @@ final class UnreplicatedVersionsIT {
                 .param(bucket.value())
                 .query((row, _) -> new OriginalVersion(
                         VersionUuidConverter.ofUuid(row.getObject("version_id", UUID.class)),
-                        row.getObject("modified", OffsetDateTime.class).toInstant()))
+                        row.getObject("modified", OffsetDateTime.class).toInstant(), false))
                 .list();
         assertThat(stored).as("seed %d", seed).isEqualTo(originals);
         assertThat(lease()).isEmpty();
@@ -266,11 +266,11 @@ final class UnreplicatedVersionsIT {
         CATALOGUE.put(former, "a", 10);
         assertThat(CATALOGUE.buckets.setVersioning(former, Versioning.ENABLED)).isTrue();
         OriginalVersion older =
-                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().minusSeconds(60));
+                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
         CATALOGUE.commits.commit(replica(former, "a", older));
         assertThat(CATALOGUE.get(former, "a").version()).isEqualTo(VersionId.NULL);
         OriginalVersion newer =
-                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().plusSeconds(60));
+                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().plusSeconds(60), false);
         CATALOGUE.commits.commit(replica(former, "a", newer));
         assertThat(CATALOGUE.get(former, "a").version()).isEqualTo(newer.id());
         VersionId newest = CATALOGUE.put(former, "a", 10).version();
@@ -288,7 +288,7 @@ final class UnreplicatedVersionsIT {
         assertThat(CATALOGUE.buckets.setVersioning(former, Versioning.ENABLED)).isTrue();
         VersionId newest = CATALOGUE.put(former, "a", 10).version();
         OriginalVersion older =
-                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().minusSeconds(60));
+                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
         CATALOGUE.commits.commit(replica(former, "a", older));
         for (VersionId version : List.of(newest, VersionId.NULL, older.id())) {
             assertThat(CATALOGUE.get(former, "a").version()).isEqualTo(version);
@@ -353,7 +353,7 @@ final class UnreplicatedVersionsIT {
 
     @Test
     void storedReplicaIsRefused() {
-        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now());
+        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now(), false);
         CATALOGUE.commits.commit(replica("a", original));
         assertRefused("CONFLICT", replica("a", original));
         assertRefused("CONFLICT", replica("a", new OriginalVersion(original.id(), original.modified(), true)));
@@ -362,7 +362,7 @@ final class UnreplicatedVersionsIT {
 
     @Test
     void deletedVersionDoesNotReturn() {
-        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now());
+        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now(), false);
         CATALOGUE.commits.commit(replica("a", original));
         CATALOGUE.delete(bucket, "a", original.id());
         assertRefused("PRECONDITION_FAILED", replica("a", original));
@@ -374,15 +374,15 @@ final class UnreplicatedVersionsIT {
     @Test
     void heldNullVersionIsNotReplaced() {
         Instant written = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        CATALOGUE.commits.commit(replica("a", new OriginalVersion(VersionId.NULL, written)));
+        CATALOGUE.commits.commit(replica("a", new OriginalVersion(VersionId.NULL, written, false)));
         CATALOGUE.updates.putLock(
                 bucket, new ObjectKey("a"), VersionId.NULL, new ObjectLockChange.LegalHoldChange(true));
-        assertRefused("OBJECT_LOCKED", replica("a", new OriginalVersion(VersionId.NULL, written.plusMillis(1))));
+        assertRefused("OBJECT_LOCKED", replica("a", new OriginalVersion(VersionId.NULL, written.plusMillis(1), false)));
     }
 
     @Test
     void versionThatWasDeletedOnAConditionDoesNotReturn() {
-        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now());
+        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now(), false);
         String tag = CATALOGUE.commits.commit(replica("a", original)).etag().value();
         Preconditions unchanged =
                 new Preconditions(tag, null, null, Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS), null);
@@ -393,19 +393,19 @@ final class UnreplicatedVersionsIT {
     @Test
     void versionThatWasDeletedBeforeItArrivedIsRefused() {
         versions.startReplication(bucket, false);
-        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now());
+        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now(), false);
         CATALOGUE.delete(bucket, "a", original.id());
         assertRefused("PRECONDITION_FAILED", replica("a", original));
         CATALOGUE.delete(bucket, "a", VersionId.NULL);
-        assertRefused("PRECONDITION_FAILED", replica("a", new OriginalVersion(VersionId.NULL, original.modified())));
-        CATALOGUE.commits.commit(replica("b", new OriginalVersion(VersionId.NULL, original.modified())));
+        assertRefused("PRECONDITION_FAILED", replica("a", new OriginalVersion(VersionId.NULL, original.modified(), false)));
+        CATALOGUE.commits.commit(replica("b", new OriginalVersion(VersionId.NULL, original.modified(), false)));
     }
 
     @Test
     void deletedMarkerReturnsOnlyIfItIsRestored() {
         put("a");
         OriginalVersion original =
-                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().plusSeconds(1));
+                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().plusSeconds(1), false);
         deleteAsReplica(original);
         CATALOGUE.delete(bucket, "a", original.id());
         assertThatThrownBy(() -> deleteAsReplica(original)).isInstanceOf(ServiceFailure.class);
@@ -422,12 +422,12 @@ final class UnreplicatedVersionsIT {
     @Test
     void deletedNullVersionIsReplacedOnlyByANewerOne() {
         Instant written = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        OriginalVersion original = new OriginalVersion(VersionId.NULL, written);
+        OriginalVersion original = new OriginalVersion(VersionId.NULL, written, false);
         CATALOGUE.commits.commit(replica("a", original));
         CATALOGUE.delete(bucket, "a", VersionId.NULL);
         assertRefused("PRECONDITION_FAILED", replica("a", original));
         CATALOGUE.commits.commit(replica("b", original));
-        CATALOGUE.commits.commit(replica("a", new OriginalVersion(VersionId.NULL, written.plusMillis(1))));
+        CATALOGUE.commits.commit(replica("a", new OriginalVersion(VersionId.NULL, written.plusMillis(1), false)));
     }
 
     @Test
@@ -477,7 +477,7 @@ final class UnreplicatedVersionsIT {
     @Test
     void replicaBringsLostContentBack() {
         for (VersionId id : List.of(RegionalCatalogue.versionId(), VersionId.NULL)) {
-            OriginalVersion original = new OriginalVersion(id, Instant.now().truncatedTo(ChronoUnit.MILLIS));
+            OriginalVersion original = new OriginalVersion(id, Instant.now().truncatedTo(ChronoUnit.MILLIS), false);
             CATALOGUE.commits.commit(replica("a", original));
             CATALOGUE.updates.putLock(bucket, new ObjectKey("a"), id, new ObjectLockChange.LegalHoldChange(true));
             ObjectVersion lost = CATALOGUE.get(bucket, "a", id);
@@ -505,7 +505,7 @@ final class UnreplicatedVersionsIT {
     @Test
     void uploadDoesNotReplaceContentThatReturnedMeanwhile() {
         OriginalVersion original =
-                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().truncatedTo(ChronoUnit.MILLIS));
+                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().truncatedTo(ChronoUnit.MILLIS), false);
         complete(upload(original));
         BlobId lost = blobOf(CATALOGUE.get(bucket, "a", original.id()));
         OriginalVersion returning = new OriginalVersion(original.id(), original.modified(), false, lost);
@@ -575,7 +575,7 @@ final class UnreplicatedVersionsIT {
 
     @Test
     void replicasRequireVersioning() {
-        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now());
+        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now(), false);
         assertThat(CATALOGUE.buckets.receivesReplicas(bucket)).isFalse();
         CATALOGUE.commits.commit(replica("a", original));
         assertThat(CATALOGUE.buckets.receivesReplicas(bucket)).isTrue();
@@ -596,17 +596,17 @@ final class UnreplicatedVersionsIT {
     void newestReplicaWithoutIdIsKeptInABucketThatNeverHadVersioning() {
         BucketId plain = CATALOGUE.bucket(Versioning.OFF);
         Instant written = Instant.now().minusSeconds(60).truncatedTo(ChronoUnit.MILLIS);
-        CATALOGUE.commits.commit(replica(plain, "a", new OriginalVersion(VersionId.NULL, written)));
+        CATALOGUE.commits.commit(replica(plain, "a", new OriginalVersion(VersionId.NULL, written, false)));
         assertThat(CATALOGUE.get(plain, "a").modified()).isEqualTo(written);
         assertThatThrownBy(() -> CATALOGUE.commits.commit(
-                        replica(plain, "a", new OriginalVersion(VersionId.NULL, written.minusSeconds(1)))))
+                        replica(plain, "a", new OriginalVersion(VersionId.NULL, written.minusSeconds(1), false))))
                 .isInstanceOf(ServiceFailure.class);
         Instant later = written.plusSeconds(1);
-        CATALOGUE.commits.commit(replica(plain, "a", new OriginalVersion(VersionId.NULL, later)));
+        CATALOGUE.commits.commit(replica(plain, "a", new OriginalVersion(VersionId.NULL, later, false)));
         assertThat(CATALOGUE.get(plain, "a").modified()).isEqualTo(later);
         CATALOGUE.put(plain, "a", 20);
         assertThatThrownBy(() -> CATALOGUE.commits.commit(
-                        replica(plain, "a", new OriginalVersion(VersionId.NULL, later.plusSeconds(1)))))
+                        replica(plain, "a", new OriginalVersion(VersionId.NULL, later.plusSeconds(1), false))))
                 .as("older than the object of a client")
                 .isInstanceOf(ServiceFailure.class);
         assertThat(CATALOGUE.get(plain, "a").size()).isEqualTo(20);
@@ -617,7 +617,7 @@ final class UnreplicatedVersionsIT {
     @Test
     void copyOfAReplicaIsANewVersion() throws InterruptedException {
         OriginalVersion original =
-                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().minusSeconds(60));
+                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
         versions.startReplication(bucket, false);
         assertThat(lease()).as("existing versions").isEmpty();
         CATALOGUE.commits.commit(replica("a", original));

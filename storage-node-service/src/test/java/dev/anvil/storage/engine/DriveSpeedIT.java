@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.disk.SharedSpace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.NodeId;
@@ -84,7 +85,7 @@ class DriveSpeedIT {
      * one writes zeros first.
      */
     private void leaveDeadSegments(String name, int count) throws IOException {
-        FolderDisk disk = new FolderDisk(Files.createDirectories(folder.resolve(name)), true);
+        FolderDisk disk = new FolderDisk(Files.createDirectories(folder.resolve(name)), true, 1, new SharedSpace());
         for (int i = 1; i <= count; i++) {
             try (DiskFile file = disk.create("spare-" + i)) {
                 ZeroFiller.write(0, DriveSettings.DEFAULTS.segmentBytes(), file::write);
@@ -264,7 +265,7 @@ class DriveSpeedIT {
 
     private Drive open(String name, Superblock superblock) throws IOException {
         Path path = Files.createDirectories(folder.resolve(name));
-        FolderDisk disk = new FolderDisk(path, true);
+        FolderDisk disk = new FolderDisk(path, true, 1, new SharedSpace());
         SuperblockStore store = new SuperblockStore(disk);
         if (store.read().isEmpty()) {
             store.write(superblock);

@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.disk.SharedSpace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.NodeId;
@@ -35,7 +36,7 @@ class EngineKillIT {
 
     @Test
     void acknowledgedShardsSurviveAKill() throws Exception {
-        FolderDisk disk = new FolderDisk(folder, true);
+        FolderDisk disk = new FolderDisk(folder, true, 1, new SharedSpace());
         Superblock superblock = Superblock.create(NodeId.create());
         new SuperblockStore(disk).write(superblock);
         for (int kill = 0; kill < KILLS; kill++) {

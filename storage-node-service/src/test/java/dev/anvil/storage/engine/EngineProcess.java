@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.disk.SharedSpace;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.FolderDisk;
 import java.io.PrintStream;
@@ -28,7 +29,7 @@ final class EngineProcess {
     private EngineProcess() {}
 
     public static void main(String[] args) throws Exception {
-        FolderDisk disk = new FolderDisk(Path.of(args[0]), true);
+        FolderDisk disk = new FolderDisk(Path.of(args[0]), true, 1, new SharedSpace());
         Superblock superblock = new SuperblockStore(disk).read().orElseThrow();
         Drive drive = Drive.open(
                 disk, superblock, SETTINGS, ScrubSettings.DEFAULTS, InstantSource.system(), new SplittableRandom());

@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.disk.SharedSpace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -43,7 +44,7 @@ class RealDiskIT {
     void mount() throws IOException, InterruptedException {
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=16m", "anvil-test", folder.toString()), "cannot mount");
         Superblock superblock = Superblock.create(NodeId.create());
-        FolderDisk disk = new FolderDisk(folder, true);
+        FolderDisk disk = new FolderDisk(folder, true, 1, new SharedSpace());
         new SuperblockStore(disk).write(superblock);
         drive = Drive.open(
                 disk,
@@ -96,7 +97,7 @@ class RealDiskIT {
         Superblock superblock = drive.superblock();
         drive.close();
         assumeTrue(run("mount", "-o", "remount,ro", folder.toString()), "cannot remount");
-        FolderDisk disk = new FolderDisk(folder, true);
+        FolderDisk disk = new FolderDisk(folder, true, 1, new SharedSpace());
         assertThatThrownBy(() -> new SuperblockStore(disk).read())
                 .as("a read-only folder is not opened as a drive")
                 .isInstanceOf(IOException.class);

@@ -11,8 +11,4 @@ public record GossipSettings(GossipLimits limits, boolean openToAll) {
     public GossipSettings byAdmissionOnly() {
         return new GossipSettings(limits, false);
     }
-
-    public GossipSettings with(GossipLimits other) {
-        return new GossipSettings(other, openToAll);
-    }
 }

@@ -281,7 +281,7 @@ final class GossipRouterTest {
                 20,
                 Duration.ofMinutes(1),
                 10);
-        Node node = network.subscriber(GossipSettings.DEFAULT.with(small));
+        Node node = network.subscriber(new GossipSettings(small, GossipSettings.DEFAULT.openToAll()));
         PeerId peer = puppet(node);
         HostKey key = HostKey.generate();
         for (int i = 0; i < 1000; i++) {

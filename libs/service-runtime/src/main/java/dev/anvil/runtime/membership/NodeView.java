@@ -22,15 +22,4 @@ public record NodeView(
     public NodeView {
         drives = List.copyOf(drives);
     }
-
-    public NodeView(
-            NodeId id,
-            NodeRole role,
-            HostPort address,
-            String zone,
-            NodeState state,
-            Instant since,
-            List<DriveView> drives) {
-        this(id, role, address, zone, state, since, drives, false);
-    }
 }

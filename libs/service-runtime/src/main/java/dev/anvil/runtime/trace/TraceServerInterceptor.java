@@ -45,7 +45,7 @@ final class TraceServerInterceptor implements ServerInterceptor {
         AtomicBoolean ended = new AtomicBoolean();
         try (Scope _ = context.makeCurrent()) {
             ServerCall.Listener<ReqT> listener = next.startCall(new TracingCall<>(call, span, ended), headers);
-            return new ScopedCallListener<>(listener, () -> context.makeCurrent()::close) {
+            return new ScopedCallListener<>(listener, () -> enter(context)) {
                 @Override
                 public void onCancel() {
                     end(span, ended, Status.CANCELLED);
@@ -53,6 +53,11 @@ final class TraceServerInterceptor implements ServerInterceptor {
                 }
             };
         }
+    }
+
+    @SuppressWarnings("MustBeClosedChecker") // The listener closes the returned scope.
+    private static RequestIdContext.Scope enter(Context context) {
+        return context.makeCurrent()::close;
     }
 
     private static void end(Span span, AtomicBoolean ended, Status status) {

@@ -26,12 +26,8 @@ public final class FolderDisk implements Disk {
     private final StagingBuffers staging = new StagingBuffers();
     private volatile @Nullable FileStore fileStore;
 
-    /** @param directIo whether large writes bypass the page cache, if the file system supports it */
-    public FolderDisk(Path folder, boolean directIo) {
-        this(folder, directIo, 1, new SharedSpace());
-    }
-
     /**
+     * @param directIo whether large writes bypass the page cache, if the file system supports it
      * @param driveCount how many drives are on this file system; each counts an equal part of its space
      * @param space the same object for all of them
      */
