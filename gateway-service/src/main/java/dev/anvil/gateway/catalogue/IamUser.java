@@ -1,7 +1,6 @@
 package dev.anvil.gateway.catalogue;
 
 import dev.anvil.catalogue.attribute.Tag;
-import dev.anvil.model.AppPolicy;
 import java.util.List;
 
 /**

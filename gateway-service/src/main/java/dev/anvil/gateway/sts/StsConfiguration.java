@@ -4,8 +4,6 @@ import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.SessionTokens;
 import dev.anvil.gateway.cache.CredentialDirectory;
 import dev.anvil.gateway.cache.RoleDirectory;
-import dev.anvil.gateway.auth.SessionTokens;
-import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import java.time.InstantSource;

@@ -122,18 +122,9 @@ class AuthorizerTest {
                         List.of(),
                         new IamUser(
                                 "AIDA",
-                                "arn:aws:iam::"
-                                        + new Tenant(
-                                                        tenant,
-                                                        "tenant",
-                                                        "Tenant",
-                                                        "tenant@example.org",
-                                                        canonicalId(tenant),
-                                                        "123456789012")
-                                                .accountId()
-                                        + ":user/" + "app",
+                                "arn:aws:iam::123456789012:user/app",
                                 false,
-                                PrincipalPolicies.NONE,
+                                PrincipalPolicies.of(Arrays.stream(policies).map(AuthorizerTest::grant).toList()),
                                 List.of()),
                         null));
     }

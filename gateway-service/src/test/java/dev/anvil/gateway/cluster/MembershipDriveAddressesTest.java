@@ -45,7 +45,8 @@ final class MembershipDriveAddressesTest {
                 "",
                 state,
                 Instant.EPOCH,
-                List.of(new DriveView(drive, 100, 0, readable, readable)), false);
+                List.of(new DriveView(drive, 100, 0, readable, readable)),
+                false);
         ClusterView view = ClusterView.of(1, false, List.of(node));
         MembershipPlacementViewSource placement = new MembershipPlacementViewSource();
         placement.accept(view);

@@ -27,7 +27,8 @@ final class MembershipPlacementViewSourceTest {
                 "",
                 state,
                 Instant.EPOCH,
-                List.of(new DriveView(drive, 100, 0, writable, readable)), false);
+                List.of(new DriveView(drive, 100, 0, writable, readable)),
+                false);
     }
 
     private DriveState stateOf(NodeView... nodes) {

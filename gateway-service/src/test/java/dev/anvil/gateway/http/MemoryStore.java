@@ -88,9 +88,9 @@ final class MemoryStore implements S3OperationProvider {
                 List.of(),
                 new IamUser(
                         "AIDA",
-                        "arn:aws:iam::" + tenant.accountId() + ":user/" + "app",
+                        "arn:aws:iam::" + tenant.accountId() + ":user/app",
                         false,
-                        PrincipalPolicies.NONE,
+                        PrincipalPolicies.of(grants),
                         List.of()),
                 null);
         credentials.put(accessKeyId, credential);

@@ -218,7 +218,7 @@ public final class MemoryGateway implements AutoCloseable {
                                         .accountId()
                                 + ":user/" + tenant + "-app",
                         false,
-                        PrincipalPolicies.NONE,
+                        PrincipalPolicies.of(List.of(grants)),
                         List.of()),
                 null);
     }

@@ -342,6 +342,7 @@ class MinioAdminOperationsTest {
                 Instant.EPOCH,
                 List.of(
                         new DriveView(DriveId.create(), 10, 1, true, true),
-                        new DriveView(DriveId.create(), 10, 1, true, true)), false);
+                        new DriveView(DriveId.create(), 10, 1, true, true)),
+                false);
     }
 }

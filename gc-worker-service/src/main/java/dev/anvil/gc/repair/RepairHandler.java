@@ -1,7 +1,5 @@
 package dev.anvil.gc.repair;
 
-import dev.anvil.gc.blob.LostDriveDetector;
-import org.springframework.stereotype.Component;
 import dev.anvil.blob.BlobRepairer;
 import dev.anvil.blob.ShardDamage;
 import dev.anvil.blob.ShardException;
@@ -10,6 +8,7 @@ import dev.anvil.blob.TooFewShardsException;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.blob.BlobCatalogue;
+import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.blob.TargetDriveSelector;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.RetryDelay;
@@ -28,9 +27,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Restores the missing shards of a live blob.

@@ -210,7 +210,14 @@ class PlacementAuditTest {
         List<DriveId> holding = drives(7).subList(0, 6);
         placements.add(holding);
         NodeView worker = new NodeView(
-                NodeId.create(), NodeRole.GC_WORKER, new HostPort("127.0.0.1", 2), "", NodeState.UP, now, List.of(), false);
+                NodeId.create(),
+                NodeRole.GC_WORKER,
+                new HostPort("127.0.0.1", 2),
+                "",
+                NodeState.UP,
+                now,
+                List.of(),
+                false);
         List<Set<DriveId>> reports = new ArrayList<>();
         PlacementAuditScheduler schedule = new PlacementAuditScheduler(
                 audit,

@@ -70,7 +70,14 @@ class HistorySpaceGuardTest {
         List<NodeView> nodes = new ArrayList<>(view("800/200/0").nodes());
         List<DriveView> away = view(SCARCE).nodes(NodeRole.STORAGE).getFirst().drives();
         nodes.add(new NodeView(
-                NodeId.create(), NodeRole.STORAGE, new HostPort("away", 1), "", NodeState.DOWN, Instant.EPOCH, away, false));
+                NodeId.create(),
+                NodeRole.STORAGE,
+                new HostPort("away", 1),
+                "",
+                NodeState.DOWN,
+                Instant.EPOCH,
+                away,
+                false));
         view = ClusterView.of(1, false, nodes);
 
         guard(FIRST).run();

@@ -1,8 +1,5 @@
 package dev.anvil.gc.repair;
 
-import java.time.Duration;
-import dev.anvil.runtime.membership.ClusterView;
-import dev.anvil.gc.blob.LostDriveDetector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.blob.BlobRepairer;
@@ -14,6 +11,7 @@ import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.LeasedTasks;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
+import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.RetryDelay;
 import dev.anvil.gc.lease.TaskOutcome;
@@ -24,6 +22,8 @@ import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.model.task.TaskType;
+import dev.anvil.runtime.membership.ClusterView;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -58,7 +58,8 @@ class RepairHandlerTest {
             },
             (_, others) ->
                     seven.stream().filter(drive -> !others.contains(drive)).toList(),
-            new LostDriveDetector(() -> ClusterView.EMPTY, decommissioned::contains, Duration.ofDays(1), InstantSource.fixed(now)),
+            new LostDriveDetector(
+                    () -> ClusterView.EMPTY, decommissioned::contains, Duration.ofDays(1), InstantSource.fixed(now)),
             RetryDelay.FOR_DRIVES,
             InstantSource.fixed(now));
 

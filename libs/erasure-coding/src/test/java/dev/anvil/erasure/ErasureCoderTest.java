@@ -25,8 +25,13 @@ final class ErasureCoderTest {
         List<ErasureCoderFactory> all = new ArrayList<>(List.of(
                 ErasureCoderFactory.choose(CodingKernelType.VECTOR),
                 ErasureCoderFactory.choose(CodingKernelType.WORDS)));
-        BundledIsaL.load().map(NativeKernel::new).map(kernel -> new ErasureCoderFactory(kernel, "selected")).ifPresent(all::add);
-        InstalledIsaLKernel.load().map(kernel -> new ErasureCoderFactory(kernel, "selected")).ifPresent(all::add);
+        BundledIsaL.load()
+                .map(NativeKernel::new)
+                .map(kernel -> new ErasureCoderFactory(kernel, "selected"))
+                .ifPresent(all::add);
+        InstalledIsaLKernel.load()
+                .map(kernel -> new ErasureCoderFactory(kernel, "selected"))
+                .ifPresent(all::add);
         return all;
     }
 

@@ -3,8 +3,6 @@ package dev.anvil.metadata.rpc;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.catalogue.peer.PostgresTextValidator;
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
-import dev.anvil.metadata.app.Apps;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.iam.IamActionExecutor;
 import dev.anvil.metadata.iam.IamActionResponse;
@@ -112,11 +110,11 @@ final class IdentityCatalogueService extends UnaryGrpcService {
                 .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the " + kind.lowerCaseName() + " does not exist"));
         AuthorizationDetails authorization = authorizationLookup.find(identity.identityId());
         return dev.anvil.metadata.v1.Identity.newBuilder()
-                        .setArn(identity.arn(tenant.accountId()))
-                        .setPolicies(IdentityProtoConverter.policies(authorization))
-                        .addAllTags(IdentityProtoConverter.tags(authorization))
-                        .setBoundaryArn(Objects.requireNonNullElse(identity.boundary(), ""))
-                        .build();
+                .setArn(identity.arn(tenant.accountId()))
+                .setPolicies(IdentityProtoConverter.policies(authorization))
+                .addAllTags(IdentityProtoConverter.tags(authorization))
+                .setBoundaryArn(Objects.requireNonNullElse(identity.boundary(), ""))
+                .build();
     }
 
     PolicyReferences checkPolicyReferences(PolicyReferencesRequest request) {

@@ -7,17 +7,15 @@ import dev.anvil.api.v1.ListRequestsRequest;
 import dev.anvil.api.v1.ListRequestsResponse;
 import dev.anvil.api.v1.RecentRequest;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
-import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
-import dev.anvil.metadata.usage.RecentRequestRows;
 import dev.anvil.metadata.database.RegionalComponent;
+import dev.anvil.metadata.usage.RecentRequestRows;
 import dev.anvil.metadata.usage.TrafficSamples;
 import dev.anvil.metadata.v1.FindRequestsRequest;
 import dev.anvil.metadata.v1.GetTrafficRequest;
 import dev.anvil.metadata.v1.GetTrafficResponse;
-import dev.anvil.metadata.v1.RecentTrafficGrpc.RecentTrafficImplBase;
+import dev.anvil.metadata.v1.RecentTrafficGrpc;
 import dev.anvil.metadata.v1.ReportRequestsRequest;
 import dev.anvil.metadata.v1.ReportRequestsResponse;
-import dev.anvil.metadata.v1.RecentTrafficGrpc;
 import dev.anvil.metadata.v1.ReportTrafficRequest;
 import dev.anvil.metadata.v1.ReportTrafficResponse;
 import dev.anvil.metadata.v1.ReportedRequest;
@@ -32,7 +30,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 
 @RegionalComponent
 final class RecentTrafficService extends UnaryGrpcService {

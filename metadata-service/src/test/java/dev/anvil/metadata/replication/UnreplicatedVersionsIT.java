@@ -254,7 +254,8 @@ final class UnreplicatedVersionsIT {
                 .param(bucket.value())
                 .query((row, _) -> new OriginalVersion(
                         VersionUuidConverter.ofUuid(row.getObject("version_id", UUID.class)),
-                        row.getObject("modified", OffsetDateTime.class).toInstant(), false))
+                        row.getObject("modified", OffsetDateTime.class).toInstant(),
+                        false))
                 .list();
         assertThat(stored).as("seed %d", seed).isEqualTo(originals);
         assertThat(lease()).isEmpty();
@@ -397,7 +398,8 @@ final class UnreplicatedVersionsIT {
         CATALOGUE.delete(bucket, "a", original.id());
         assertRefused("PRECONDITION_FAILED", replica("a", original));
         CATALOGUE.delete(bucket, "a", VersionId.NULL);
-        assertRefused("PRECONDITION_FAILED", replica("a", new OriginalVersion(VersionId.NULL, original.modified(), false)));
+        assertRefused(
+                "PRECONDITION_FAILED", replica("a", new OriginalVersion(VersionId.NULL, original.modified(), false)));
         CATALOGUE.commits.commit(replica("b", new OriginalVersion(VersionId.NULL, original.modified(), false)));
     }
 

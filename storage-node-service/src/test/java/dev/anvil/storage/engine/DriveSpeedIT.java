@@ -1,12 +1,12 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.disk.SharedSpace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.DiskFile;
 import dev.anvil.storage.engine.disk.FolderDisk;
+import dev.anvil.storage.engine.disk.SharedSpace;
 import dev.anvil.storage.engine.disk.ZeroFiller;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,11 +1,11 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.disk.SharedSpace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.FolderDisk;
+import dev.anvil.storage.engine.disk.SharedSpace;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,8 +1,8 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.disk.SharedSpace;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.FolderDisk;
+import dev.anvil.storage.engine.disk.SharedSpace;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

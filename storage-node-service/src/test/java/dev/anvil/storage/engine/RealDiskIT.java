@@ -1,6 +1,5 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.disk.SharedSpace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -11,6 +10,7 @@ import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.storage.engine.StorageFailure.DriveFailed;
 import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.disk.FolderDisk;
+import dev.anvil.storage.engine.disk.SharedSpace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

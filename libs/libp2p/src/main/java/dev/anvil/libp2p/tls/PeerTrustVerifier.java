@@ -1,10 +1,12 @@
 package dev.anvil.libp2p.tls;
 
 import dev.anvil.libp2p.hostkey.PeerId;
+import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
-import javax.net.ssl.X509TrustManager;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Accepts any peer that proves its host key, or only the peer with one expected id. Extends the extended trust manager,
  * because the JDK wraps other trust managers with checks of host names and algorithms that do not apply here.
  */
-final class PeerTrustVerifier implements X509TrustManager {
+final class PeerTrustVerifier extends X509ExtendedTrustManager {
     private static final Logger log = LoggerFactory.getLogger(PeerTrustVerifier.class);
 
     private final @Nullable PeerId expected;
@@ -35,6 +37,26 @@ final class PeerTrustVerifier implements X509TrustManager {
             log.debug("Certificate rejected: {}", e.getMessage(), e);
             throw e;
         }
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+        check(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+        check(chain);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+        check(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+        check(chain);
     }
 
     @Override

@@ -167,10 +167,10 @@ class MembershipLinkTest {
     @Test
     void driveBelongsToTheHealthierNode() {
         var drive = new DriveView(DriveId.create(), 1, 0, true, true);
-        NodeView old =
-                new NodeView(NodeId.create(), NodeRole.STORAGE, A, "", NodeState.DOWN, Instant.EPOCH, List.of(drive), false);
-        NodeView now =
-                new NodeView(NodeId.create(), NodeRole.STORAGE, B, "", NodeState.UP, Instant.EPOCH, List.of(drive), false);
+        NodeView old = new NodeView(
+                NodeId.create(), NodeRole.STORAGE, A, "", NodeState.DOWN, Instant.EPOCH, List.of(drive), false);
+        NodeView now = new NodeView(
+                NodeId.create(), NodeRole.STORAGE, B, "", NodeState.UP, Instant.EPOCH, List.of(drive), false);
 
         assertThat(ClusterView.of(1, false, List.of(old, now)).nodeOf(drive.id()))
                 .contains(now);
