@@ -8,6 +8,7 @@ import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.membership.v1.SetNodeStateRequest;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
+import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
@@ -55,8 +56,10 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 class MembershipServiceIT {
     private static final String SECRET = "a secret for this test only";
 
-    private final ServiceChannelFactory channels =
-            new ServiceChannelFactory(new ServiceCredential(ClusterSecret.of(SECRET), InstantSource.system()));
+    private final ServiceChannelFactory channels = new ServiceChannelFactory(
+            new ServiceCredential(ClusterSecret.of(SECRET), InstantSource.system()),
+            new InProcessServerRegistry(),
+            Optional.empty());
     private final List<MembershipLink> links = new ArrayList<>();
     private final NodeId node = NodeId.create();
     private final DriveView drive = new DriveView(DriveId.create(), 1_000, 1, true, true);

@@ -135,12 +135,9 @@ public final class Authorizer {
     /**
      * For APIs that do not give access to buckets of other tenants: the caller's policies must allow the action, and
      * the bucket policy can deny it.
+     *
+     * @param conditionKeys the condition keys of the request, without those of the caller
      */
-    public boolean allows(Caller caller, AppPolicyAction action, Resource resource) {
-        return allows(caller, RequiredPermission.of(action), resource, ConditionContext.NONE);
-    }
-
-    /** @param conditionKeys the condition keys of the request, without those of the caller */
     public boolean allows(
             Caller caller, RequiredPermission requirement, Resource resource, ConditionContext conditionKeys) {
         if (!(caller instanceof Caller.App app) || !isWithinTenant(app, resource)) {

@@ -16,6 +16,7 @@ import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
+import dev.anvil.policy.ConditionContext;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -48,7 +49,7 @@ class AuthorizerTest {
     })
     void policyAllowsAnObject(String policy, boolean allowed) {
         Resource object = new Resource.OfObject(BUCKET, new ObjectKey("2026/a.jpg"));
-        assertThat(authorizer.allows(app(OURS, policy), AppPolicyAction.OBJECT_READ, object))
+        assertThat(allows(app(OURS, policy), AppPolicyAction.OBJECT_READ, object))
                 .isEqualTo(allowed);
     }
 
@@ -62,17 +63,15 @@ class AuthorizerTest {
         "object:list|photos/2026/*, '', false",
     })
     void policyAllowsListingAPrefix(String policy, String prefix, boolean allowed) {
-        assertThat(authorizer.allows(
-                        app(OURS, policy), AppPolicyAction.OBJECT_LIST, new Resource.OfPrefix(BUCKET, prefix)))
+        assertThat(allows(app(OURS, policy), AppPolicyAction.OBJECT_LIST, new Resource.OfPrefix(BUCKET, prefix)))
                 .isEqualTo(allowed);
     }
 
     @Test
     void deniesWithoutAPolicy() {
-        assertThat(authorizer.allows(app(OURS), AppPolicyAction.BUCKET_LIST, new Resource.Account()))
+        assertThat(allows(app(OURS), AppPolicyAction.BUCKET_LIST, new Resource.Account()))
                 .isFalse();
-        assertThat(authorizer.allows(
-                        new Caller.Anonymous(), AppPolicyAction.OBJECT_READ, new Resource.OfBucket(BUCKET)))
+        assertThat(allows(new Caller.Anonymous(), AppPolicyAction.OBJECT_READ, new Resource.OfBucket(BUCKET)))
                 .isFalse();
     }
 
@@ -80,13 +79,13 @@ class AuthorizerTest {
     void policiesOfAppsDoNotApplyToOtherTenants() {
         Caller.App otherTenant = app(TenantId.create(), "*|*");
         for (AppPolicyAction action : AppPolicyAction.values()) {
-            assertThat(authorizer.allows(otherTenant, action, new Resource.OfBucket(BUCKET)))
+            assertThat(allows(otherTenant, action, new Resource.OfBucket(BUCKET)))
                     .isFalse();
-            assertThat(authorizer.allows(otherTenant, action, new Resource.OfPrefix(BUCKET, "")))
+            assertThat(allows(otherTenant, action, new Resource.OfPrefix(BUCKET, "")))
                     .isFalse();
-            assertThat(authorizer.allows(otherTenant, action, new Resource.OfObject(BUCKET, new ObjectKey("k"))))
+            assertThat(allows(otherTenant, action, new Resource.OfObject(BUCKET, new ObjectKey("k"))))
                     .isFalse();
-            assertThat(authorizer.allows(otherTenant, action, new Resource.OfSomeKey(BUCKET)))
+            assertThat(allows(otherTenant, action, new Resource.OfSomeKey(BUCKET)))
                     .isFalse();
         }
     }
@@ -102,7 +101,7 @@ class AuthorizerTest {
         "object:delete|photos, false",
     })
     void someKeyCouldBeAllowed(String policy, boolean allowed) {
-        assertThat(authorizer.allows(app(OURS, policy), AppPolicyAction.OBJECT_DELETE, new Resource.OfSomeKey(BUCKET)))
+        assertThat(allows(app(OURS, policy), AppPolicyAction.OBJECT_DELETE, new Resource.OfSomeKey(BUCKET)))
                 .isEqualTo(allowed);
     }
 
@@ -124,7 +123,9 @@ class AuthorizerTest {
                                 "AIDA",
                                 "arn:aws:iam::123456789012:user/app",
                                 false,
-                                PrincipalPolicies.of(Arrays.stream(policies).map(AuthorizerTest::grant).toList()),
+                                PrincipalPolicies.of(Arrays.stream(policies)
+                                        .map(AuthorizerTest::grant)
+                                        .toList()),
                                 List.of()),
                         null));
     }
@@ -148,5 +149,9 @@ class AuthorizerTest {
                 new RegionName("eu"),
                 Instant.EPOCH,
                 Map.of());
+    }
+
+    private boolean allows(Caller caller, AppPolicyAction action, Resource resource) {
+        return authorizer.allows(caller, RequiredPermission.of(action), resource, ConditionContext.NONE);
     }
 }

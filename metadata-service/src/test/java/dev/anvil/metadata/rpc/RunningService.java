@@ -3,6 +3,7 @@ package dev.anvil.metadata.rpc;
 import dev.anvil.metadata.MetadataApplication;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
+import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
@@ -13,6 +14,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -34,7 +36,9 @@ public final class RunningService implements AutoCloseable {
         this.context = context;
         int port = context.getBean(GrpcServerLifecycle.class).getPort();
         this.channel = new ServiceChannelFactory(
-                        new ServiceCredential(ClusterSecret.of(CLUSTER_SECRET), InstantSource.system()))
+                        new ServiceCredential(ClusterSecret.of(CLUSTER_SECRET), InstantSource.system()),
+                        new InProcessServerRegistry(),
+                        Optional.empty())
                 .open(new HostPort("127.0.0.1", port));
     }
 

@@ -3,6 +3,7 @@ package dev.anvil.metadata.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.metadata.MetadataApplication;
+import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A metadata service in a separate process that can be killed and restarted. */
 final class ServiceProcess implements AutoCloseable {
@@ -44,7 +46,9 @@ final class ServiceProcess implements AutoCloseable {
         command.add("--anvil.database.global-url=" + globalUrl);
         command.add("--anvil.database.regional-url=" + regionalUrl);
         channel = new ServiceChannelFactory(
-                        new ServiceCredential(ClusterSecret.of(CLUSTER_SECRET), InstantSource.system()))
+                        new ServiceCredential(ClusterSecret.of(CLUSTER_SECRET), InstantSource.system()),
+                        new InProcessServerRegistry(),
+                        Optional.empty())
                 .open(new HostPort("127.0.0.1", port));
         process = launched();
     }

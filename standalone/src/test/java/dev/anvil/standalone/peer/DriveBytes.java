@@ -2,6 +2,7 @@ package dev.anvil.standalone.peer;
 
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.ServiceAddresses;
+import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
@@ -11,6 +12,7 @@ import dev.anvil.storage.v1.DriveStatus;
 import dev.anvil.storage.v1.ShardServiceGrpc;
 import io.grpc.ManagedChannel;
 import java.time.InstantSource;
+import java.util.Optional;
 
 /** Returns how many bytes of content the drives of an instance have, as reported by the storage node. */
 public final class DriveBytes {
@@ -19,8 +21,8 @@ public final class DriveBytes {
     public static long of(EnvFile services, String clusterSecret) {
         String address = ServiceAddresses.of(services).addresses().get("storage-node");
         ServiceCredential credential = new ServiceCredential(ClusterSecret.of(clusterSecret), InstantSource.system());
-        ManagedChannel channel =
-                new ServiceChannelFactory(credential).open(HostPort.parse("storage-node", String.valueOf(address)));
+        ManagedChannel channel = new ServiceChannelFactory(credential, new InProcessServerRegistry(), Optional.empty())
+                .open(HostPort.parse("storage-node", String.valueOf(address)));
         try {
             return ShardServiceGrpc.newBlockingStub(channel)
                     .describeDrives(DescribeDrivesRequest.getDefaultInstance())

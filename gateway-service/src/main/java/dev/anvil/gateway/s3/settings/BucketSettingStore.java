@@ -59,7 +59,9 @@ final class BucketSettingStore {
         }
     }
 
-    /** Looks up the bucket without the cache, because the setting may have just been changed through another gateway. */
+    /**
+     * Looks up the bucket without the cache, because the setting may have just been changed through another gateway.
+     */
     Bucket current(S3Request.OfBucket request) {
         if (request.bucket().id().at() != null) {
             return request.bucket();

@@ -23,6 +23,7 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
+import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
@@ -68,7 +69,9 @@ final class GrpcDrivesClientIT {
     private final BufferPool buffers = new BufferPool(32L << 20);
     private final GrpcDrivesClient drives = new GrpcDrivesClient(
             new ServiceChannelFactory(
-                    new ServiceCredential(ClusterSecret.of("a secret for this test only"), InstantSource.system())),
+                    new ServiceCredential(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
+                    new InProcessServerRegistry(),
+                    Optional.empty()),
             drive -> Optional.ofNullable(addresses.get(drive)),
             BlobIoSettings.DEFAULT,
             buffers,
@@ -329,7 +332,9 @@ final class GrpcDrivesClientIT {
         };
         try (GrpcDrivesClient seen = new GrpcDrivesClient(
                 new ServiceChannelFactory(
-                        new ServiceCredential(ClusterSecret.of("a secret for this test only"), InstantSource.system())),
+                        new ServiceCredential(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
+                        new InProcessServerRegistry(),
+                        Optional.empty()),
                 withoutTheFirst,
                 BlobIoSettings.DEFAULT,
                 buffers,

@@ -46,10 +46,6 @@ public final class ServiceChannelFactory {
     private final Optional<ClientInterceptor> tracing;
     private final ExecutorService callbacks = Executors.newVirtualThreadPerTaskExecutor();
 
-    public ServiceChannelFactory(ServiceCredential credential) {
-        this(credential, new InProcessServerRegistry(), Optional.empty());
-    }
-
     public ServiceChannelFactory(
             ServiceCredential credential, InProcessServerRegistry local, Optional<ClusterTls> tls) {
         this(credential, local, tls, Optional.empty());

@@ -20,6 +20,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,9 @@ class QuickReconnectIT {
     private static final Duration SOON = Duration.ofSeconds(1);
 
     private final ServiceChannelFactory channels = new ServiceChannelFactory(
-            new ServiceCredential(ClusterSecret.of("the secret of a test cluster"), InstantSource.system()));
+            new ServiceCredential(ClusterSecret.of("the secret of a test cluster"), InstantSource.system()),
+            new InProcessServerRegistry(),
+            Optional.empty());
 
     /** After four failed attempts gRPC alone would wait four seconds or more. */
     @ParameterizedTest

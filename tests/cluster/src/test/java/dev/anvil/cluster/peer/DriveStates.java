@@ -1,5 +1,6 @@
 package dev.anvil.cluster.peer;
 
+import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
@@ -10,6 +11,7 @@ import dev.anvil.storage.v1.ShardServiceGrpc;
 import io.grpc.ManagedChannel;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The state of the drives, as reported by their storage node. */
@@ -18,7 +20,8 @@ public final class DriveStates implements AutoCloseable {
 
     public DriveStates(String address, String clusterSecret) {
         ServiceCredential credential = new ServiceCredential(ClusterSecret.of(clusterSecret), InstantSource.system());
-        channel = new ServiceChannelFactory(credential).open(HostPort.parse("storage-node", address));
+        channel = new ServiceChannelFactory(credential, new InProcessServerRegistry(), Optional.empty())
+                .open(HostPort.parse("storage-node", address));
     }
 
     private List<DriveStatus> drives() {
