@@ -1,5 +1,8 @@
 package dev.anvil.console.object;
 
+import java.util.List;
+import org.springframework.http.HttpStatus;
+import dev.anvil.console.page.ProblemException;
 import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.console.limit.ConsoleMemory;
 import dev.anvil.console.page.ProblemException;
@@ -171,8 +174,28 @@ final class FolderListingController {
                 "listing",
                 fromHistory
                         ? FolderListing.deletedInHistory(query, api.history(session))
-                        : FolderListing.of(
-                                query, after, s3.at(session, query.folder().at())));
+                        : listOrOfferUploads(query, after, session, model));
+    }
+
+    /** People who may upload into a folder but not list it get its page without the files. */
+    private FolderListing listOrOfferUploads(FolderQuery query, String after, ConsoleSession session, Model model) {
+        Folder folder = query.folder();
+        return EmptyIfAccessDenied.get(() -> FolderListing.of(query, after, s3.at(session, folder.at())))
+                .orElseGet(() -> {
+                    boolean mayUpload = !folder.isPast()
+                            && EmptyIfAccessDenied.get(
+                                            () -> api.buckets(session).describe(folder.bucket(), folder.prefix()))
+                                    .filter(access -> access.allows("object:write") && !access.allows("object:list"))
+                                    .isPresent();
+                    if (!mayUpload) {
+                        throw new ProblemException(
+                                HttpStatus.FORBIDDEN,
+                                "You do not have permission",
+                                "You may not list these files. The page Buckets shows the folders that you can use.");
+                    }
+                    model.addAttribute("uploadOnly", true);
+                    return new FolderListing(List.of(), null, false);
+                });
     }
 
     /** Returns empty if the bucket never had versioning, or if the person may not know. */

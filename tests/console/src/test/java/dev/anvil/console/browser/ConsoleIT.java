@@ -1,5 +1,6 @@
 package dev.anvil.console.browser;
 
+import com.microsoft.playwright.Response;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -1248,6 +1249,25 @@ class ConsoleIT {
         link("Cluster").click();
         link("Tasks").click();
         assertThat(page.getByLabel("State")).isVisible();
+    }
+
+    @Test
+    void userWhoMayOnlyUploadHasAPage() {
+        signIn();
+        createBucket("inbox");
+        link("Access").click();
+        List<String> key = createUserInTheDialog("scanner", "UPLOAD", "inbox", "");
+        context.clearCookies();
+        signIn(key.get(0), key.get(1));
+        assertThat(page.getByText("Upload only")).isVisible();
+        link("inbox").click();
+        assertThat(heading("Upload files here")).isVisible();
+        page.locator("summary", new Page.LocatorOptions().setHasText("Upload")).click();
+        Response stored = page.waitForResponse(
+                response -> response.url().contains("/uploads/whole"),
+                () -> page.waitForFileChooser(() -> click("Files"))
+                        .setFiles(new FilePayload("scan.txt", "text/plain", new byte[5])));
+        assertThat(stored.ok()).isTrue();
     }
 
     /** Returns the access key and the secret. */

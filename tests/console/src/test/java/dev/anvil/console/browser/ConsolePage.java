@@ -93,9 +93,9 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
             page("settings-tags", BUCKET + "/settings/tags"),
             page("settings-quota", BUCKET + "/settings/quota"),
             page("users", "/access/users"),
-            page("user-create", "/access/users", click("Create user").andThen(grant())),
+            page("user-create", "/access/users", click("Create user").andThen(ConsolePage::grant)),
             page("user", "/access/users/ada"),
-            page("user-grant", "/access/users/ada", click("Give access").andThen(grant())),
+            page("user-grant", "/access/users/ada", click("Give access").andThen(ConsolePage::grant)),
             page("groups", "/access/groups"),
             page("group", "/access/groups/finance"),
             page("roles", "/access/roles"),
@@ -149,12 +149,10 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
                 .andThen(page -> assertThat(page.getByRole(AriaRole.DIALOG)).isVisible());
     }
 
-    private static Consumer<Page> grant() {
-        return page -> {
+    private static void grant(Page page) {
             page.getByRole(AriaRole.DIALOG).getByLabel("Folder").fill("2026");
             page.getByRole(AriaRole.DIALOG).getByLabel("Bucket").fill(SampleData.BUCKET);
             assertThat(page.getByLabel("The resulting policy")).containsText("2026");
-        };
     }
 
     private static Consumer<Page> awaited(String selector) {
