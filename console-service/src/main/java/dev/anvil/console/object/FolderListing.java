@@ -34,7 +34,7 @@ public record FolderListing(
         entries = List.copyOf(entries);
     }
 
-    private FolderListing(List<ListingEntry> entries, @Nullable String next, boolean incomplete) {
+    FolderListing(List<ListingEntry> entries, @Nullable String next, boolean incomplete) {
         this(entries, next, incomplete, null);
     }
 

@@ -1,8 +1,5 @@
 package dev.anvil.console.object;
 
-import java.util.List;
-import org.springframework.http.HttpStatus;
-import dev.anvil.console.page.ProblemException;
 import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.console.limit.ConsoleMemory;
 import dev.anvil.console.page.ProblemException;

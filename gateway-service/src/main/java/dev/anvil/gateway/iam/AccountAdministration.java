@@ -50,7 +50,9 @@ public final class AccountAdministration {
                 administrator.name(),
                 account,
                 administrator.accessKeyId(),
-                administrator.description(),
+                // For the audit log, as with the other calls of the administration API.
+                administrator.tenant().name() + "/" + administrator.name() + " (" + administrator.accessKeyId() + ")"
+                        + administrator.startedBy(),
                 administrator.userId(),
                 true,
                 EffectivePermissions.ROOT,

@@ -2,6 +2,7 @@ package dev.anvil.cluster.peer;
 
 import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.admin.v1.CreateIdentityProviderRequest;
 import dev.anvil.admin.v1.CreateTenantBucketRequest;
 import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
@@ -219,6 +220,13 @@ public final class OperatorChanges implements AutoCloseable {
                 .build();
         changes.put("GrantPolicy", () -> admin.grantPolicy(policy));
         changes.put("RevokePolicy", () -> admin.revokePolicy(policy));
+        changes.put(
+                "CallIam",
+                () -> admin.callIam(CallIamRequest.newBuilder()
+                        .setTenant(TENANT)
+                        .setAction("CreateGroup")
+                        .putParameters("GroupName", "audited")
+                        .build()));
         changes.put(
                 "ImportIdentity",
                 () -> admin.importIdentity(ImportIdentityRequest.newBuilder()

@@ -150,9 +150,9 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
     }
 
     private static void grant(Page page) {
-            page.getByRole(AriaRole.DIALOG).getByLabel("Folder").fill("2026");
-            page.getByRole(AriaRole.DIALOG).getByLabel("Bucket").fill(SampleData.BUCKET);
-            assertThat(page.getByLabel("The resulting policy")).containsText("2026");
+        page.getByRole(AriaRole.DIALOG).getByLabel("Folder").fill("2026");
+        page.getByRole(AriaRole.DIALOG).getByLabel("Bucket").fill(SampleData.BUCKET);
+        assertThat(page.getByLabel("The resulting policy")).containsText("2026");
     }
 
     private static Consumer<Page> awaited(String selector) {
