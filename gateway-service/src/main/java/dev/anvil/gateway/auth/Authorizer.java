@@ -202,12 +202,12 @@ public final class Authorizer {
         return caller instanceof Caller.App app && bucket.isOwnedBy(app.tenant().id());
     }
 
-    static boolean isWithinTenant(Caller.App app, Resource resource) {
+    private static boolean isWithinTenant(Caller.App app, Resource resource) {
         Bucket bucket = bucketOf(resource);
         return bucket == null || isBucketOwner(app, bucket);
     }
 
-    private static @Nullable Bucket bucketOf(Resource resource) {
+    static @Nullable Bucket bucketOf(Resource resource) {
         return switch (resource) {
             case Resource.Account _, Resource.NewBucket _ -> null;
             case Resource.OfBucket target -> target.bucket();

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.auth;
 
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.model.TenantId;
 import dev.anvil.policy.DecisionReason;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -45,9 +47,10 @@ public record Denial(String action, Resource resource, DecisionReason reason, bo
         return new Denial(action, resource, DecisionReason.of(text), allowable);
     }
 
-    /** Returns whether the caller's tenant may see this denial, which can reveal policies and objects of the bucket. */
-    public boolean isVisibleTo(Caller.App caller) {
-        return Authorizer.isWithinTenant(caller, resource);
+    /** Returns whether the tenant may see this denial, which can reveal policies and objects of the bucket. */
+    public boolean isVisibleTo(TenantId tenant) {
+        Bucket bucket = Authorizer.bucketOf(resource);
+        return bucket == null || bucket.isOwnedBy(tenant);
     }
 
     public String arn() {

@@ -34,7 +34,7 @@ record ApiCaller(
         AdminRole adminRole,
         List<AppPolicy> grants,
         List<AppPolicy> scopes,
-        Caller.@Nullable App scoped,
+        @Nullable ScopedCaller scoped,
         AccessKeyResolver keys,
         ConditionContext conditionKeys) {
     static final Context.Key<ApiCaller> KEY = Context.key("anvil-caller");
@@ -71,8 +71,8 @@ record ApiCaller(
         return new ApiCaller(app, accessKeyId, role, List.of(), scopes, scoped(app, scopes, keys), keys, conditionKeys);
     }
 
-    private static Caller.@Nullable App scoped(Caller.App app, List<AppPolicy> scopes, AccessKeyResolver keys) {
-        return scopes.isEmpty() ? null : keys.withScopes(app, scopes);
+    private static @Nullable ScopedCaller scoped(Caller.App app, List<AppPolicy> scopes, AccessKeyResolver keys) {
+        return scopes.isEmpty() ? null : new ScopedCaller(app, scopes, keys);
     }
 
     /** Returns the caller for the audit log. */
@@ -115,7 +115,7 @@ record ApiCaller(
     private boolean allows(
             Authorizer authorizer, RequiredPermission requirement, Resource resource, ConditionContext conditions) {
         return authorizer.allows(app, requirement, resource, conditions)
-                && (scoped == null || authorizer.callerPoliciesAllow(scoped, requirement, resource, conditions));
+                && (scoped == null || authorizer.callerPoliciesAllow(scoped.get(), requirement, resource, conditions));
     }
 
     /**
@@ -125,7 +125,7 @@ record ApiCaller(
      */
     boolean allows(String action, String resource) {
         return Authorizer.allows(app, action, resource, conditionKeys)
-                && (scoped == null || Authorizer.allows(scoped, action, resource, conditionKeys));
+                && (scoped == null || Authorizer.allows(scoped.get(), action, resource, conditionKeys));
     }
 
     void require(Authorizer authorizer, AppPolicyAction action, Resource resource) {
@@ -146,7 +146,7 @@ record ApiCaller(
 
     private Denial denial(
             Authorizer authorizer, RequiredPermission requirement, Resource resource, ConditionContext conditions) {
-        if (scoped != null && !authorizer.callerPoliciesAllow(scoped, requirement, resource, conditions)) {
+        if (scoped != null && !authorizer.callerPoliciesAllow(scoped.get(), requirement, resource, conditions)) {
             DecisionReason reason = DecisionReason.of("the scopes of the access token do not allow it");
             return new Denial(requirement.policyAction(), resource, reason, false);
         }

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.peer;
 
+import dev.anvil.model.TenantId;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
 import dev.anvil.gateway.accesslog.RecentRequest;
@@ -16,6 +17,9 @@ final class RecentRequestProtoConverter {
     private static final int MAX_KEY = 1_024;
     private static final int MAX_TEXT = 500;
     private static final int MAX_STATEMENT = 2_000;
+    private static final dev.anvil.api.v1.Denial OF_ANOTHER_TENANT = dev.anvil.api.v1.Denial.newBuilder()
+            .setReason("the bucket belongs to another account, and both accounts must allow the request")
+            .build();
 
     private RecentRequestProtoConverter() {}
 
@@ -34,24 +38,22 @@ final class RecentRequestProtoConverter {
                 // Messages about invalid requests can quote their headers.
                 .setErrorMessage(entry.status() == 403 || entry.status() >= 500 ? cut(request.message(), MAX_TEXT) : "")
                 .setDurationMicros(TimeUnit.NANOSECONDS.toMicros(entry.nanos()));
-        Denial denial = entry.denial();
         Bucket bucket = request.bucket();
+        TenantId tenant = bucket == null ? null : bucket.tenant();
         if (request.caller() instanceof Caller.App app) {
             String role = app.principal().role();
-            reported.setTenantId(app.tenant().id().toString());
+            tenant = app.tenant().id();
             message.setTenant(app.tenant().name())
                     .setUser(role == null ? app.name() : role)
                     .setSession(role == null ? "" : app.name().substring(role.length() + 1));
-            if (denial != null && !denial.isVisibleTo(app)) {
-                message.getDenialBuilder()
-                        .setReason("the bucket belongs to another account, and both accounts must allow the request");
-                return reported.build();
-            }
-        } else if (bucket != null) {
-            reported.setTenantId(bucket.tenant().toString());
         }
+        if (tenant != null) {
+            reported.setTenantId(tenant.toString());
+        }
+        Denial denial = entry.denial();
         if (denial != null) {
-            message.setDenial(message(denial));
+            // The source of a copy can belong to any tenant, also if the request is anonymous.
+            message.setDenial(tenant == null || denial.isVisibleTo(tenant) ? message(denial) : OF_ANOTHER_TENANT);
         }
         return reported.build();
     }

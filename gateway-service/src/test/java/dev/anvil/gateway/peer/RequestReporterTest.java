@@ -87,10 +87,14 @@ final class RequestReporterTest {
         reporter.add(new RecentRequest(entry, caller, PHOTOS, "photos", key, "Credential=SECRET"));
     }
 
-    private ReportedRequest denied(Caller caller, String key) {
+    private static Denial denialOfRead(Caller caller, String key) {
         Resource object = new Resource.OfObject(PHOTOS, new ObjectKey(key));
         RequiredPermission read = RequiredPermission.of(AppPolicyAction.OBJECT_READ);
-        add(caller, 403, key, new Authorizer().denial(caller, read, object, ConditionContext.NONE));
+        return new Authorizer().denial(caller, read, object, ConditionContext.NONE);
+    }
+
+    private ReportedRequest denied(Caller caller, String key) {
+        add(caller, 403, key, denialOfRead(caller, key));
         reporter.report();
         return received.getLast();
     }
@@ -149,6 +153,32 @@ final class RequestReporterTest {
         assertThat(request.toString()).doesNotContain("Secret");
         assertThat(denied(new Caller.Anonymous(), "cat").getTenantId())
                 .isEqualTo(PHOTOS.tenant().toString());
+    }
+
+    @Test
+    void anonymousCopyRevealsNothingAboutItsSourceToTheTenantOfItsTarget() {
+        Caller.App stranger = MemoryGateway.app("other");
+        Bucket target = new Bucket(
+                BucketId.create(),
+                new BucketName("inbox"),
+                stranger.tenant().id(),
+                stranger.tenant().canonicalId(),
+                "other",
+                MemoryGateway.REGION,
+                MemoryGateway.START,
+                Map.of());
+        Caller anonymous = new Caller.Anonymous();
+        for (String source : List.of("secret", "cat")) {
+            GatewayAccessLogEntry entry = new GatewayAccessLogEntry(
+                    "ID", "::1", "-", "PUT", "/", "CopyObject", 403, "-", 0, 0, 0, denialOfRead(anonymous, source));
+            reporter.add(new RecentRequest(entry, anonymous, target, "inbox", "copy", ""));
+        }
+        reporter.report();
+        assertThat(received.getFirst().getTenantId()).isEqualTo(target.tenant().toString());
+        assertThat(received.getFirst().toString()).doesNotContain("Secret");
+        assertThat(received.getFirst()).isEqualTo(received.getLast());
+
+        assertThat(denied(anonymous, "secret").toString()).contains("Secret");
     }
 
     @Test
