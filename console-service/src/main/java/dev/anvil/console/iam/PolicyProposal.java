@@ -1,5 +1,6 @@
 package dev.anvil.console.iam;
 
+import java.util.ArrayList;
 import dev.anvil.client.RequestInfo.DenialInfo;
 import dev.anvil.model.AppPolicy;
 import java.util.List;
@@ -13,6 +14,30 @@ import java.util.Set;
 public record PolicyProposal(String label, String document) {
     private static final Set<String> LISTINGS =
             Set.of("s3:ListBucket", "s3:ListBucketVersions", "s3:ListBucketMultipartUploads");
+
+    /** These settings give access to the objects of a bucket, send them elsewhere or delete them. */
+    private static final Set<String> CONTROLS_OBJECTS = Set.of(
+            "s3:PutBucketPolicy",
+            "s3:DeleteBucketPolicy",
+            "s3:PutBucketAcl",
+            "s3:PutBucketPublicAccessBlock",
+            "s3:PutReplicationConfiguration",
+            "s3:PutLifecycleConfiguration");
+
+    /**
+     * Returns what the proposals allow beyond the request that is shown. The client chooses its request, and may do so
+     * to mislead.
+     */
+    static List<String> warnings(DenialInfo denial, boolean ofRole) {
+        List<String> warnings = new ArrayList<>();
+        if (ofRole) {
+            warnings.add("The policy is added to the role, so it applies to all of its sessions.");
+        }
+        if (CONTROLS_OBJECTS.contains(denial.action())) {
+            warnings.add("This permission can be used to expose or delete all files of the bucket.");
+        }
+        return warnings;
+    }
 
     /** Returns the smallest policy, and if there is one, the same for the whole folder. */
     static List<PolicyProposal> of(DenialInfo denial) {

@@ -90,6 +90,7 @@ final class RequestsController {
                     !isAdministrator(session) || account.tenant().equals(request.tenant());
             model.addAttribute("statement", formatted(denial.statement()));
             model.addAttribute("proposals", PolicyProposal.of(denial));
+            model.addAttribute("warnings", PolicyProposal.warnings(denial, kind == IamIdentityType.ROLE));
             model.addAttribute("policy", PolicyProposal.name(denial));
             model.addAttribute(
                     "mayAllow",

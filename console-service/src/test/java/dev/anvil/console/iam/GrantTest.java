@@ -60,6 +60,16 @@ class GrantTest {
     }
 
     @Test
+    void proposalsWarnIfTheyReachBeyondTheRequest() {
+        DenialInfo read = new DenialInfo("s3:GetObject", "arn:aws:s3:::photos/a", false, "", "", "", true);
+        DenialInfo policy = new DenialInfo("s3:PutBucketPolicy", "arn:aws:s3:::photos", false, "", "", "", true);
+
+        assertThat(PolicyProposal.warnings(read, false)).isEmpty();
+        assertThat(PolicyProposal.warnings(read, true)).singleElement().asString().contains("all of its sessions");
+        assertThat(PolicyProposal.warnings(policy, false)).singleElement().asString().contains("all files");
+    }
+
+    @Test
     void chosenTenantStaysInTheLinksOfAccess() {
         assertThat(ChosenTenantFilter.withTenant("/access/users/bob", "a&b"))
                 .isEqualTo("/access/users/bob?tenant=a%26b");
