@@ -10,7 +10,11 @@ exec_client() {
     # Java decodes arguments and the names of files by the locale, which is ASCII in cron jobs and containers.
     case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac
     set -- -jar "$jar" "$@"
-    if [ -e "$aot/client.aot" ]; then
+    # shellcheck disable=SC3067  # dash, bash and BusyBox have -O.
+    if [ -e "$aot" ] && [ ! -O "$aot" ]; then
+        # A cache contains code, so that of another user is neither used nor written, for example after sudo -E.
+        :
+    elif [ -e "$aot/client.aot" ]; then
         set -- -XX:AOTCache="$aot/client.aot" -Xlog:aot=off -Xlog:cds=off "$@"
     elif [ ! -e "$aot/failed" ]; then
         (train_client &) >/dev/null 2>&1 </dev/null

@@ -38,9 +38,8 @@ public final class AnvilCli {
         commands.registerConverter(Long.TYPE, AnvilCli::parseWholeNumber);
         commands.registerConverter(Integer.TYPE, text -> Math.toIntExact(parseWholeNumber(text)));
         commands.setExecutionExceptionHandler((failure, command, _) -> {
-            Output.printFailure(
+            Output.printFinalFailure(
                     command,
-                    "anvil",
                     ConnectionOptions.diagnose(command.getCommandSpec(), failure)
                             .orElseGet(() -> ErrorMessageFormatter.of(failure)));
             return CommandLine.ExitCode.SOFTWARE;

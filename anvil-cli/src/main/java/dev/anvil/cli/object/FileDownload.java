@@ -15,7 +15,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 
@@ -45,8 +47,9 @@ final class FileDownload {
                 PARTIAL_PREFIX + UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)) + PARTIAL_SUFFIX);
     }
 
-    static boolean isPartial(Path path) {
-        String name = String.valueOf(path.getFileName());
+    /** Ignores the case, as some file systems do. */
+    static boolean isPartial(String fileName) {
+        String name = fileName.toLowerCase(Locale.ROOT);
         return name.startsWith(PARTIAL_PREFIX) && name.endsWith(PARTIAL_SUFFIX);
     }
 
@@ -89,18 +92,42 @@ final class FileDownload {
         }
     }
 
-    private void fetch(ProgressBar progress) throws IOException, InterruptedException {
-        if (Files.isSymbolicLink(partial) || partial.toFile().length() > source.size()) {
-            Files.delete(partial);
+    /**
+     * Returns the length of a partial file that can be continued, and deletes any other. Its name is predictable, so in
+     * a shared folder another user may have created it.
+     */
+    static long resumableBytes(Path partial, long objectBytes) throws IOException {
+        if (!Files.exists(partial, LinkOption.NOFOLLOW_LINKS)) {
+            return 0;
         }
-        long offset = partial.toFile().length();
+        BasicFileAttributes found = Files.readAttributes(partial, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        if (found.isRegularFile() && found.size() > 0 && found.size() <= objectBytes && isOwn(partial)) {
+            return found.size();
+        }
+        Files.delete(partial);
+        return 0;
+    }
+
+    /** Compares with a new file, because some file systems give all files the same owner. */
+    private static boolean isOwn(Path file) throws IOException {
+        Path probe = Files.createFile(file.resolveSibling(PARTIAL_PREFIX + UUID.randomUUID() + PARTIAL_SUFFIX));
+        try {
+            return Files.getOwner(probe).equals(Files.getOwner(file, LinkOption.NOFOLLOW_LINKS));
+        } finally {
+            Files.delete(probe);
+        }
+    }
+
+    private void fetch(ProgressBar progress) throws IOException, InterruptedException {
+        long offset = resumableBytes(partial, source.size());
         progress.resume(offset);
         if (offset == source.size() && offset > 0) {
             return;
         }
         ObjectEntry fetched;
         try (OutputStream out = new BufferedOutputStream(
-                Files.newOutputStream(partial, StandardOpenOption.CREATE, StandardOpenOption.APPEND), BUFFER_BYTES)) {
+                Files.newOutputStream(partial, offset == 0 ? StandardOpenOption.CREATE_NEW : StandardOpenOption.APPEND),
+                BUFFER_BYTES)) {
             fetched = objects.get(source.bucket(), source.entry().key(), source.versionId(), offset, out, progress);
         } catch (IOException e) {
             throw new IOException(cannotWrite(e), e);

@@ -54,7 +54,7 @@ record LocalFolder(Path root) implements TransferFolder {
         try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder.path())) {
             for (Path path : paths) {
                 String name = folder.name() + path.getFileName();
-                if (!excluded.test(name) && !FileDownload.isPartial(path)) {
+                if (!excluded.test(name) && !FileDownload.isPartial(String.valueOf(path.getFileName()))) {
                     children.add(
                             new Child(Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? name + "/" : name, path));
                 }
@@ -95,6 +95,10 @@ record LocalFolder(Path root) implements TransferFolder {
     private Path child(Path folder, String name) throws IOException {
         if (name.isEmpty() || name.equals(".") || name.equals("..")) {
             throw new IOException("a key with the part '" + name + "' has no path inside " + root);
+        }
+        if (FileDownload.isPartial(name)) {
+            // Its content would become that of another object.
+            throw new IOException("the name '" + name + "' is reserved for incomplete downloads; --exclude skips it");
         }
         try {
             return folder.resolve(name);

@@ -3,6 +3,7 @@ package dev.anvil.cli.output;
 import dev.anvil.client.Json;
 import java.io.PrintWriter;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,6 +41,11 @@ public final class Output {
     /** Reports a failure after which the command continues. */
     public void failure(String message) {
         printFailure(commandLine(), "anvil", PlainText.escaped(message));
+    }
+
+    /** Reports the failure that ends a command. Its message can have several lines, and quote the server. */
+    public static void printFinalFailure(CommandLine command, String message) {
+        printFailure(command, "anvil", message.lines().map(PlainText::escaped).collect(Collectors.joining("\n")));
     }
 
     public static void printFailure(CommandLine command, String name, String message) {

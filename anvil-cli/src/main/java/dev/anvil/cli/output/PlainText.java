@@ -15,9 +15,20 @@ public final class PlainText {
         StringBuilder escaped = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            escaped.append(Character.isISOControl(c) ? String.format("\\x%02x", (int) c) : c);
+            if (Character.isISOControl(c)) {
+                escaped.append(String.format("\\x%02x", (int) c));
+            } else if (changesDirection(c)) {
+                escaped.append(String.format("\\u%04x", (int) c));
+            } else {
+                escaped.append(c);
+            }
         }
         return escaped.toString();
+    }
+
+    /** The embeddings, overrides and isolates of Unicode, which reorder the rest of a line. */
+    private static boolean changesDirection(char c) {
+        return (c >= 0x202a && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
     }
 
     public static String count(long number, String noun) {

@@ -32,6 +32,9 @@ class LocalFolderTest {
                 "a/../",
                 "link/a",
                 "link/a/",
+                ".anvil-1.part",
+                "a/.ANVIL-1.Part",
+                ".anvil-1.part/a",
                 "a\0"
             })
     void nameWithoutAPathOfItsOwnInsideTheFolderIsRefused(String name) throws IOException {

@@ -11,6 +11,12 @@ class TerminalOutputTest {
     private static final long SECOND = 1_000_000_000L;
 
     @Test
+    void keysCannotReverseTheDirectionOfALine() {
+        assertThat(PlainText.escaped("a\u202etxt.exe\u2066\u009b\u00e4"))
+                .isEqualTo("a\\u202etxt.exe\\u2066\\x9b\u00e4");
+    }
+
+    @Test
     void progressShowsSpeedAndTimeLeftWithoutCountingResumedBytes() {
         try (ProgressBar bar = new ProgressBar("film.mp4")) {
             assertThat(bar.text(0)).isEqualTo("film.mp4");

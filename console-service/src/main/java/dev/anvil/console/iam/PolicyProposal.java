@@ -1,8 +1,8 @@
 package dev.anvil.console.iam;
 
-import java.util.ArrayList;
 import dev.anvil.client.RequestInfo.DenialInfo;
 import dev.anvil.model.AppPolicy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 

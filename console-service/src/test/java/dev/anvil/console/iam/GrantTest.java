@@ -65,8 +65,14 @@ class GrantTest {
         DenialInfo policy = new DenialInfo("s3:PutBucketPolicy", "arn:aws:s3:::photos", false, "", "", "", true);
 
         assertThat(PolicyProposal.warnings(read, false)).isEmpty();
-        assertThat(PolicyProposal.warnings(read, true)).singleElement().asString().contains("all of its sessions");
-        assertThat(PolicyProposal.warnings(policy, false)).singleElement().asString().contains("all files");
+        assertThat(PolicyProposal.warnings(read, true))
+                .singleElement()
+                .asString()
+                .contains("all of its sessions");
+        assertThat(PolicyProposal.warnings(policy, false))
+                .singleElement()
+                .asString()
+                .contains("all files");
     }
 
     @Test

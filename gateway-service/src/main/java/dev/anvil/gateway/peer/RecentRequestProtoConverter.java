@@ -1,6 +1,5 @@
 package dev.anvil.gateway.peer;
 
-import dev.anvil.model.TenantId;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
 import dev.anvil.gateway.accesslog.RecentRequest;
@@ -9,6 +8,7 @@ import dev.anvil.gateway.auth.Denial;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.metadata.v1.ReportedRequest;
 import dev.anvil.model.BucketName;
+import dev.anvil.model.TenantId;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 

@@ -44,7 +44,8 @@ class ApiCallerTest {
         checkScopes(caller(scopes));
         long before = liveBytes();
 
-        List<ApiCaller> open = Stream.generate(() -> caller(scopes)).limit(CALLS).toList();
+        List<ApiCaller> open =
+                Stream.generate(() -> caller(scopes)).limit(CALLS).toList();
         open.forEach(ApiCallerTest::checkScopes);
 
         assertThat((liveBytes() - before) / CALLS).isLessThan(200 << 10);

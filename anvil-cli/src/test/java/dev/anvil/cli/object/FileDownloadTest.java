@@ -1,0 +1,43 @@
+package dev.anvil.cli.object;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FileDownloadTest {
+    @TempDir
+    private Path folder;
+
+    private Path partial() throws IOException {
+        return Files.writeString(folder.resolve(".anvil-1.part"), "abc");
+    }
+
+    @Test
+    void ownPartialFileIsContinuedUnlessItIsTooLong() throws IOException {
+        assertThat(FileDownload.resumableBytes(partial(), 3)).isEqualTo(3);
+        assertThat(FileDownload.resumableBytes(partial(), 2)).isZero();
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void linkIsNotContinued() throws IOException {
+        Path target = partial();
+        Path link = Files.createSymbolicLink(folder.resolve(".anvil-2.part"), target);
+        assertThat(FileDownload.resumableBytes(link, 1_000)).isZero();
+        assertThat(link).doesNotExist();
+        assertThat(target).hasContent("abc");
+    }
+
+    @Test
+    void partialFileOfAnotherUserIsNotContinued() throws IOException {
+        assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "only root can change the owner of a file");
+        Path planted = Files.setAttribute(partial(), "unix:uid", 65_534);
+        assertThat(FileDownload.resumableBytes(planted, 3)).isZero();
+        assertThat(folder).isEmptyDirectory();
+    }
+}
