@@ -8,6 +8,7 @@ import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.cli.output.Output;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.client.history.DurationText;
 import dev.anvil.standalone.join.Invitations;
 import dev.anvil.standalone.join.JoinToken;
 import dev.anvil.standalone.node.OwnAddress;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Option;
 
 /** Creates an invitation in the data folder of the instance, and restarts the instance for the network if necessary. */
 @Command(
-        name = "invite",
+        name = InviteCommand.NAME,
         mixinStandardHelpOptions = true,
         description = "Print the command with which another machine joins the cluster of this instance.",
         footer = {
@@ -35,6 +36,9 @@ import picocli.CommandLine.Option;
             "The command is valid once. It contains no secret of the cluster: the other machine requests them."
         })
 final class InviteCommand implements Callable<Integer> {
+    /** One argument for the parser, so that the help and the errors show the command as people type it. */
+    static final String NAME = "admin nodes invite";
+
     @Option(
             names = "--data",
             paramLabel = "DIR",
@@ -89,7 +93,7 @@ final class InviteCommand implements Callable<Integer> {
                 new Invitation("anvil join " + token.text(), now.plus(validity).toString());
         output.show(
                 invitation,
-                () -> "On the other machine, run within " + validity.toMinutes() + " minutes:\n\n  "
+                () -> "On the other machine, run within " + DurationText.format(validity) + ":\n\n  "
                         + invitation.command()
                         + "\n\nFor a package or a container, see \"Joining a cluster\" in docs/operations/scaling.md.\n");
         return 0;

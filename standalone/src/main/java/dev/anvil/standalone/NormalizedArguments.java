@@ -22,7 +22,8 @@ record NormalizedArguments(List<String> all) {
         if (command.startsWith("admin bootstrap")) {
             words.removeFirst();
         } else if (command.matches("admin nodes? invite")) {
-            words.subList(0, 2).clear();
+            words.subList(0, 3).clear();
+            words.addFirst(InviteCommand.NAME);
         }
         if (words.isEmpty() || words.getFirst().startsWith("-") && !GLOBAL_OPTIONS.contains(words.getFirst())) {
             words.addFirst("up");

@@ -28,8 +28,8 @@ record UnusedFolder(Path root, Set<Path> existing) {
                     .filter(file -> !Files.isDirectory(file))
                     .findFirst()
                     .ifPresent(file -> {
-                        throw new ClientFailure(folder + " is already in use (" + file.getFileName()
-                                + "): give a new folder with --data DIR");
+                        throw new ClientFailure(folder + " is already in use (it contains "
+                                + folder.root().relativize(file) + "): give a new folder with --data DIR");
                     });
             return new UnusedFolder(folder.root(), existing);
         }

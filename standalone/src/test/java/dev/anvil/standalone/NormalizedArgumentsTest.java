@@ -19,7 +19,7 @@ class NormalizedArgumentsTest {
                 "--help, --help",
                 "anvil admin regions create --name north, admin regions create --name north",
                 "admin bootstrap --json, bootstrap --json",
-                "admin nodes invite --valid-for 1h, invite --valid-for 1h",
+                "admin node invite --valid-for 1h, admin nodes invite --valid-for 1h",
                 "admin nodes list, admin nodes list",
                 "object put anvil a/b, object put anvil a/b"
             })

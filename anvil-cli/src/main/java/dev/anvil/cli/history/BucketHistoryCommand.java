@@ -83,7 +83,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                 (state.isOn() ? DurationText.format(state.retention()) : "off")
                         + (state.defaultRetention() ? " (the default)" : ""));
         if (state.isOn()) {
-            table.row("can be restored to", "any time since " + HistoryText.time(state.earliest()));
+            table.row("can be restored to", "any time since " + HistoryText.earliestTime(state.earliest()));
         }
         return table.row("size of the history", new HumanReadableBytes(state.historyBytes()))
                 .row("  only for snapshots and branches", new HumanReadableBytes(state.snapshotBytes()))

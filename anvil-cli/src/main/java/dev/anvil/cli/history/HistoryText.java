@@ -21,6 +21,11 @@ final class HistoryText {
         return time == null ? "-" : TIME.format(time.atZone(ZoneId.systemDefault()));
     }
 
+    /** Formats the beginning of a period. It is rounded up, so that the printed time is within the period. */
+    static String earliestTime(Instant time) {
+        return time(time.plusSeconds(1).minusNanos(1));
+    }
+
     static String point(PointInTime point) {
         return switch (point) {
             case PointInTime.SnapshotName(String name) -> "snapshot " + name;

@@ -28,7 +28,8 @@ public record AuditSentence(String actor, List<Part> parts, AuditEntryInfo entry
 
     /**
      * The sentences by action, or by action and detail. The actions of IAM have their parameters as placeholders, and
-     * those that exist for users, groups and roles have X in place of these words.
+     * those that exist for users, groups and roles have X in place of these words. Restores and merges are recorded
+     * when they start, and can still be refused for a conflict or a quota.
      */
     private static final Map<String, String> SENTENCES = Map.ofEntries(
             Map.entry("app.create", "created the user {subject}"),
@@ -48,9 +49,9 @@ public record AuditSentence(String actor, List<Part> parts, AuditEntryInfo entry
             Map.entry("bucket.update", "changed the quota of {subject}"),
             Map.entry("bucket.delete", "deleted the bucket {subject}"),
             Map.entry("bucket.undelete", "restored the deleted bucket {subject}"),
-            Map.entry("bucket.restore", "restored an earlier state of {subject}"),
+            Map.entry("bucket.restore", "started to restore an earlier state of {subject}"),
             Map.entry("bucket.setting policy set, public", "made {subject} public"),
-            Map.entry("object.undelete", "restored deleted files in {subject}"),
+            Map.entry("object.undelete", "started to restore deleted files in {subject}"),
             Map.entry("object.purge", "deleted {detail} in {subject} permanently"),
             Map.entry("history.retention", "changed how long {subject} keeps its history"),
             Map.entry("snapshot.create", "took a snapshot of {subject}"),
@@ -58,7 +59,7 @@ public record AuditSentence(String actor, List<Part> parts, AuditEntryInfo entry
             Map.entry("snapshot.delete", "deleted the snapshot {detail} of {subject}"),
             Map.entry("snapshot.schedule", "changed the snapshot schedule of {subject}"),
             Map.entry("branch.create", "created the branch {subject}"),
-            Map.entry("branch.merge", "merged a branch into {subject}"),
+            Map.entry("branch.merge", "started to merge a branch into {subject}"),
             Map.entry("branch.delete", "deleted the branch {subject}"),
             Map.entry("replication.put", "set up the replication of {subject}"),
             Map.entry("replication.delete", "stopped the replication of {subject}"),

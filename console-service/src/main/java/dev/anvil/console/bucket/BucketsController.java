@@ -2,6 +2,8 @@ package dev.anvil.console.bucket;
 
 import dev.anvil.client.BucketEntry;
 import dev.anvil.client.BucketServiceClient;
+import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.history.BucketHistory;
 import dev.anvil.client.history.DeletedBucketInfo;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
@@ -12,6 +14,7 @@ import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.http.HttpStatus;
@@ -80,9 +83,13 @@ final class BucketsController {
     /** The rest of a row, which is loaded when the row becomes visible. */
     @GetMapping("/buckets/{bucket}/summary")
     String summary(@PathVariable String bucket, ConsoleSession session, Model model) {
+        Optional<BucketUsageAndPermissions> usage =
+                EmptyIfAccessDenied.get(() -> api.buckets(session).describe(bucket, ""));
+        model.addAttribute("bucket", usage.orElse(null));
         model.addAttribute(
-                "bucket",
-                EmptyIfAccessDenied.get(() -> api.buckets(session).describe(bucket, ""))
+                "branch",
+                usage.flatMap(access -> api.historyOf(session, bucket, access))
+                        .map(BucketHistory::branch)
                         .orElse(null));
         return "buckets :: summary";
     }

@@ -20,6 +20,7 @@ class AuditSentenceTest {
         bucket.setting; photos; policy set; changed the policy of photos
         bucket.setting; photos; cors removed; removed the CORS rules of photos
         bucket.delete; photos; deleted (result unknown); deleted the bucket photos (result unknown)
+        branch.merge; photos; started from next; started to merge a branch into photos
         app.create; default/ada; client id A; created the user ada
         object.purge; photos; {subject}.txt; deleted {subject}.txt in photos permanently
         iam:CreateRole; default; RoleName=auditor, Path=/; created the role auditor
