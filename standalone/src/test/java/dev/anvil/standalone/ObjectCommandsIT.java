@@ -14,10 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -212,6 +215,81 @@ class ObjectCommandsIT {
         Files.createSymbolicLink(folder.resolve("from/link"), folder.resolve("unmounted"));
         assertThat(refused("sync ~/from s3://cli-careful --delete")).contains("~/from/link", "nothing is deleted");
         assertThat(keys("cli-careful")).containsExactly("extra", "file", "link/file");
+    }
+
+    @Test
+    void syncDeletesNothingIfTheSourceHasOnlyEmptyFolders() throws IOException {
+        bucket("cli-markers", "photos/", "photos/2026/");
+        write("to/only-copy", "1");
+        assertThat(refused("sync s3://cli-markers/photos ~/to --delete")).contains("has only empty folders");
+        assertThat(files()).containsOnlyKeys("to/only-copy");
+    }
+
+    @Test
+    void onlyTheNamesOfPartialDownloadsAreReserved() throws IOException {
+        bucket("cli-reserved", ".anvil-notes.part", "file");
+        anvil("sync s3://cli-reserved ~");
+        anvil("sync ~ s3://cli-reserved --delete");
+        assertThat(keys("cli-reserved")).containsExactly(".anvil-notes.part", "file");
+    }
+
+    @Test
+    void anObjectCannotTakeThePlaceOfAPartialDownload() throws IOException {
+        bucket("cli-planted", "file");
+        String etag = s3.headObject(head -> head.bucket("cli-planted").key("file"))
+                .eTag()
+                .replace("\"", "");
+        String partial =
+                ".anvil-" + UUID.nameUUIDFromBytes(("file/" + etag).getBytes(StandardCharsets.UTF_8)) + ".part";
+        put("cli-planted", partial, "evil");
+        assertThat(refused("mv -r --parallel 1 s3://cli-planted ~")).contains("reserved");
+        assertThat(files()).containsOnly(entry("file", "file"));
+        assertThat(keys("cli-planted")).containsExactly(partial);
+    }
+
+    @Test
+    void simultaneousDownloadsToOneFileDoNotMix() throws IOException {
+        bucket("cli-twice");
+        byte[] content = new byte[8 << 20];
+        new Random(2).nextBytes(content);
+        s3.putObject(put -> put.bucket("cli-twice").key("large"), RequestBody.fromBytes(content));
+        Path file = folder.resolve("large");
+        String[] line = {
+            "cp",
+            "s3://cli-twice/large",
+            file.toString(),
+            "--data",
+            up.folder().root().toString()
+        };
+        PrintWriter ignored = new PrintWriter(new StringWriter());
+        List<CompletableFuture<Integer>> downloads = Stream.generate(() -> CompletableFuture.supplyAsync(
+                        () -> AnvilCli.commandLine(line)
+                                .setOut(ignored)
+                                .setErr(ignored)
+                                .execute(line),
+                        Thread::startVirtualThread))
+                .limit(3)
+                .toList();
+        assertThat(downloads).map(CompletableFuture::join).contains(0);
+        assertThat(Files.size(file)).isEqualTo(content.length);
+        assertThat(Arrays.mismatch(Files.readAllBytes(file), content)).isEqualTo(-1);
+    }
+
+    @Test
+    void anObjectThatWasOverwrittenAfterItWasListedIsNotDownloaded() throws IOException {
+        bucket("cli-stale", "a", "b");
+        AtomicBoolean first = new AtomicBoolean(true);
+        String output = run(1, "mv -r -v --parallel 1 s3://cli-stale ~", new StringWriter() {
+            @Override
+            public void flush() {
+                if (first.getAndSet(false)) {
+                    put("cli-stale", "b", "newer");
+                }
+            }
+        });
+        assertThat(output).contains("s3://cli-stale/b: the object was overwritten");
+        assertThat(files()).containsOnly(entry("a", "a"));
+        assertThat(get("cli-stale", "b")).isEqualTo("newer");
     }
 
     @Test

@@ -3,11 +3,9 @@ package dev.anvil.cli.object;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -49,9 +47,11 @@ record ContentComparison(boolean trustTimes, long partBytes) {
     }
 
     /** The time of the last status change also reveals a file that was replaced by an older one. */
-    private static boolean isOlder(TransferItem.LocalFile file, TransferItem.StoredObject object) throws IOException {
-        Instant changed = ((FileTime) Files.getAttribute(file.path(), "unix:ctime")).toInstant();
-        return changed.plus(CLOCK_TOLERANCE).isBefore(object.entry().lastModified());
+    private static boolean isOlder(TransferItem.LocalFile file, TransferItem.StoredObject object) {
+        return file.changed()
+                .toInstant()
+                .plus(CLOCK_TOLERANCE)
+                .isBefore(object.entry().lastModified());
     }
 
     /** The tag of a multipart object depends on the size of its parts: ours, or that of the AWS CLI or of rclone. */

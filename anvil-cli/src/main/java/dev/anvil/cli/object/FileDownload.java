@@ -8,26 +8,32 @@ import dev.anvil.client.ObjectServiceClient;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * Downloads an object into a hidden partial file, which gets the name of the target when it is complete. The name of
- * the partial file depends on the entity tag, so a later download continues it only for the same content.
+ * the partial file depends on the entity tag, so a later download continues it only for the same content. A lock on
+ * it keeps other commands from appending to it at the same time.
  */
 final class FileDownload {
     private static final String PARTIAL_PREFIX = ".anvil-";
     private static final String PARTIAL_SUFFIX = ".part";
+    private static final Pattern PARTIAL_NAME = Pattern.compile(Pattern.quote(PARTIAL_PREFIX)
+            + "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}" + Pattern.quote(PARTIAL_SUFFIX));
     private static final int BUFFER_BYTES = 256 << 10;
 
     private final ObjectServiceClient objects;
@@ -49,8 +55,7 @@ final class FileDownload {
 
     /** Ignores the case, as some file systems do. */
     static boolean isPartial(String fileName) {
-        String name = fileName.toLowerCase(Locale.ROOT);
-        return name.startsWith(PARTIAL_PREFIX) && name.endsWith(PARTIAL_SUFFIX);
+        return PARTIAL_NAME.matcher(fileName.toLowerCase(Locale.ROOT)).matches();
     }
 
     /** @param onlyCopy whether the object is deleted afterwards. The file is then durable, and replaces no other */
@@ -62,13 +67,59 @@ final class FileDownload {
             requireFreeName();
         }
         Files.createDirectories(folder);
-        fetch(progress);
-        Files.setLastModifiedTime(partial, FileTime.from(source.entry().lastModified()));
+        Object opened;
+        try {
+            opened = preparePartial(partial);
+        } catch (IOException e) {
+            throw new IOException(cannotWrite(e), e);
+        }
+        try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            // The former owner of the lock may have renamed the file.
+            if (!tryLock(channel) || !opened.equals(inode(partial))) {
+                throw new IOException("another command is downloading " + file);
+            }
+            fetch(channel, progress);
+            complete(channel, onlyCopy);
+        }
+        // Not earlier, because this may open and close the file, which releases the locks of this process.
+        Files.setLastModifiedTime(file, FileTime.from(source.entry().lastModified()));
+    }
+
+    /**
+     * Creates the partial file unless it can be continued, and returns its inode. Its name is predictable, so in a
+     * shared folder another user may have created it.
+     */
+    static Object preparePartial(Path partial) throws IOException {
+        try {
+            return inode(Files.createFile(partial));
+        } catch (FileAlreadyExistsException _) {
+            Object found = inode(partial);
+            if (Files.isRegularFile(partial, LinkOption.NOFOLLOW_LINKS) && isOwn(partial)) {
+                return found;
+            }
+            Files.delete(partial);
+            return inode(Files.createFile(partial));
+        }
+    }
+
+    private static Object inode(Path path) throws IOException {
+        return Files.getAttribute(path, "unix:ino", LinkOption.NOFOLLOW_LINKS);
+    }
+
+    private static boolean tryLock(FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException _) {
+            return false;
+        }
+    }
+
+    private void complete(FileChannel channel, boolean onlyCopy) throws IOException {
         if (!onlyCopy) {
             Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             return;
         }
-        force(partial);
+        channel.force(true);
         // On some file systems, keys that differ only in case have the same path.
         synchronized (FileDownload.class) {
             requireFreeName();
@@ -92,22 +143,6 @@ final class FileDownload {
         }
     }
 
-    /**
-     * Returns the length of a partial file that can be continued, and deletes any other. Its name is predictable, so in
-     * a shared folder another user may have created it.
-     */
-    static long resumableBytes(Path partial, long objectBytes) throws IOException {
-        if (!Files.exists(partial, LinkOption.NOFOLLOW_LINKS)) {
-            return 0;
-        }
-        BasicFileAttributes found = Files.readAttributes(partial, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-        if (found.isRegularFile() && found.size() > 0 && found.size() <= objectBytes && isOwn(partial)) {
-            return found.size();
-        }
-        Files.delete(partial);
-        return 0;
-    }
-
     /** Compares with a new file, because some file systems give all files the same owner. */
     private static boolean isOwn(Path file) throws IOException {
         Path probe = Files.createFile(file.resolveSibling(PARTIAL_PREFIX + UUID.randomUUID() + PARTIAL_SUFFIX));
@@ -118,17 +153,28 @@ final class FileDownload {
         }
     }
 
-    private void fetch(ProgressBar progress) throws IOException, InterruptedException {
-        long offset = resumableBytes(partial, source.size());
+    private void fetch(FileChannel channel, ProgressBar progress) throws IOException, InterruptedException {
+        if (channel.size() > source.size()) {
+            channel.truncate(0);
+        }
+        long offset = channel.size();
         progress.resume(offset);
         if (offset == source.size() && offset > 0) {
             return;
         }
         ObjectEntry fetched;
-        try (OutputStream out = new BufferedOutputStream(
-                Files.newOutputStream(partial, offset == 0 ? StandardOpenOption.CREATE_NEW : StandardOpenOption.APPEND),
-                BUFFER_BYTES)) {
-            fetched = objects.get(source.bucket(), source.entry().key(), source.versionId(), offset, out, progress);
+        // Closing this stream would release the lock.
+        OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel.position(offset)), BUFFER_BYTES);
+        try {
+            fetched = objects.get(
+                    source.bucket(),
+                    source.entry().key(),
+                    source.versionId(),
+                    source.entry().etag(),
+                    offset,
+                    out,
+                    progress);
+            out.flush();
         } catch (IOException e) {
             throw new IOException(cannotWrite(e), e);
         } finally {

@@ -125,6 +125,7 @@ final class FolderTransfer implements AutoCloseable {
         if (delete && failed.get() > 0) {
             settings.failures().accept("nothing is deleted in " + target + ", because not everything was copied");
         } else if (delete) {
+            requireContent(source);
             join(target, source, source, (entry, other) -> {
                 boolean kept = other != null
                         || entry.item() instanceof TransferItem.Unusable
@@ -157,6 +158,17 @@ final class FolderTransfer implements AutoCloseable {
         if (source instanceof BucketFolder from && target instanceof BucketFolder to && from.overlaps(to)) {
             throw new ClientFailure(source + " and " + target + " overlap: use a folder that is outside the other one");
         }
+    }
+
+    /** A prefix that has only markers of folders is as empty as a local folder without files. */
+    private void requireContent(TransferFolder source) throws IOException, InterruptedException {
+        TransferFolder.Cursor entries = source.list(settings.excluded());
+        for (TransferFolder.Entry entry = entries.next(); entry != null; entry = entries.next()) {
+            if (!(entry.item() instanceof TransferItem.StoredObject object && object.isFolderMarker())) {
+                return;
+            }
+        }
+        throw new ClientFailure(source + " has only empty folders, so nothing is deleted");
     }
 
     private static boolean isSame(ContentComparison comparison, TransferItem source, TransferItem target) {

@@ -62,8 +62,7 @@ final class ObjectTransfer {
             case TransferItem.StoredObject object ->
                 ThrottledCalls.call(() -> objects.deleteIfMatch(
                         object.bucket(), object.entry().key(), object.entry().etag()));
-            case TransferItem.LocalFile file ->
-                file.equals(TransferItem.LocalFile.read(file.path())) && Files.deleteIfExists(file.path());
+            case TransferItem.LocalFile file -> file.isUnchanged() && Files.deleteIfExists(file.path());
             case TransferItem.StandardInput _, TransferItem.Unusable _ ->
                 throw new IllegalArgumentException(item + " cannot be deleted");
         };

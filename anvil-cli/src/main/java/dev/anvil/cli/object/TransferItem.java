@@ -4,8 +4,9 @@ import dev.anvil.client.ObjectEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.Map;
+import java.util.Objects;
 
 /** A file or an object as it was when the command found it. */
 sealed interface TransferItem {
@@ -14,19 +15,37 @@ sealed interface TransferItem {
     /** Returns 0 if the size is not known. */
     long size();
 
-    record LocalFile(Path path, long size, FileTime modified) implements TransferItem {
+    /** A regular file. Programs can set {@code modified} back, but not {@code changed}, the time of its status. */
+    record LocalFile(Path path, long size, FileTime modified, FileTime changed, long inode, int links)
+            implements TransferItem {
         /** Follows symbolic links. */
         static TransferItem read(Path path) throws IOException {
-            BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
-            return file.isRegularFile()
-                    ? new LocalFile(path, file.size(), file.lastModifiedTime())
-                    : new Unusable(
-                            path,
-                            file.isDirectory() ? "links to folders are not followed" : "it is not a regular file");
+            Map<String, Object> file =
+                    Files.readAttributes(path, "unix:isRegularFile,isDirectory,size,lastModifiedTime,ctime,ino,nlink");
+            if (!Boolean.TRUE.equals(file.get("isRegularFile"))) {
+                boolean folder = Boolean.TRUE.equals(file.get("isDirectory"));
+                return new Unusable(path, folder ? "links to folders are not followed" : "it is not a regular file");
+            }
+            return new LocalFile(
+                    path,
+                    (Long) Objects.requireNonNull(file.get("size")),
+                    (FileTime) Objects.requireNonNull(file.get("lastModifiedTime")),
+                    (FileTime) Objects.requireNonNull(file.get("ctime")),
+                    (Long) Objects.requireNonNull(file.get("ino")),
+                    (Integer) Objects.requireNonNull(file.get("nlink")));
+        }
+
+        /** The status also changes when another hard link to the file is removed, as by {@code mv -r}. */
+        boolean isUnchanged() throws IOException {
+            return read(path) instanceof LocalFile now
+                    && now.size == size
+                    && now.modified.equals(modified)
+                    && now.inode == inode
+                    && (now.changed.equals(changed) || now.links != links);
         }
 
         void requireUnchanged() throws IOException {
-            if (!equals(read(path))) {
+            if (!isUnchanged()) {
                 throw new IOException("the file has changed during the transfer");
             }
         }

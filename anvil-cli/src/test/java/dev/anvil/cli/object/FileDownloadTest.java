@@ -18,18 +18,18 @@ class FileDownloadTest {
     }
 
     @Test
-    void ownPartialFileIsContinuedUnlessItIsTooLong() throws IOException {
-        assertThat(FileDownload.resumableBytes(partial(), 3)).isEqualTo(3);
-        assertThat(FileDownload.resumableBytes(partial(), 2)).isZero();
-        assertThat(folder).isEmptyDirectory();
+    void ownPartialFileIsContinued() throws IOException {
+        Path partial = partial();
+        FileDownload.preparePartial(partial);
+        assertThat(partial).hasContent("abc");
     }
 
     @Test
     void linkIsNotContinued() throws IOException {
         Path target = partial();
         Path link = Files.createSymbolicLink(folder.resolve(".anvil-2.part"), target);
-        assertThat(FileDownload.resumableBytes(link, 1_000)).isZero();
-        assertThat(link).doesNotExist();
+        FileDownload.preparePartial(link);
+        assertThat(link).isEmptyFile();
         assertThat(target).hasContent("abc");
     }
 
@@ -37,7 +37,8 @@ class FileDownloadTest {
     void partialFileOfAnotherUserIsNotContinued() throws IOException {
         assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "only root can change the owner of a file");
         Path planted = Files.setAttribute(partial(), "unix:uid", 65_534);
-        assertThat(FileDownload.resumableBytes(planted, 3)).isZero();
-        assertThat(folder).isEmptyDirectory();
+        FileDownload.preparePartial(planted);
+        assertThat(planted).isEmptyFile();
+        assertThat(Files.getAttribute(planted, "unix:uid")).isEqualTo(0);
     }
 }

@@ -32,9 +32,9 @@ class LocalFolderTest {
                 "a/../",
                 "link/a",
                 "link/a/",
-                ".anvil-1.part",
-                "a/.ANVIL-1.Part",
-                ".anvil-1.part/a",
+                ".anvil-0cc175b9-c0f1-36a8-b1c3-99e269772661.part",
+                "a/.ANVIL-0cc175b9-c0f1-36a8-b1c3-99e269772661.Part",
+                ".anvil-0cc175b9-c0f1-36a8-b1c3-99e269772661.part/a",
                 "a\0"
             })
     void nameWithoutAPathOfItsOwnInsideTheFolderIsRefused(String name) throws IOException {
@@ -49,7 +49,7 @@ class LocalFolderTest {
             Files.createDirectories(root.resolve(name).getParent());
             Files.createFile(root.resolve(name));
         }
-        Files.createFile(root.resolve(".anvil-1.part"));
+        Files.createFile(root.resolve(".anvil-0cc175b9-c0f1-36a8-b1c3-99e269772661.part"));
         List<String> listed = new ArrayList<>();
         TransferFolder.Cursor entries = new LocalFolder(root).list(_ -> false);
         for (TransferFolder.Entry entry = entries.next(); entry != null; entry = entries.next()) {

@@ -183,6 +183,19 @@ public final class ObjectServiceClient {
     public ObjectEntry get(
             String bucket, String key, String versionId, long offset, OutputStream target, LongConsumer progress)
             throws IOException, InterruptedException {
+        return get(bucket, key, versionId, "", offset, target, progress);
+    }
+
+    /** Writes nothing, and only returns the entry, if {@code etag} is neither empty nor that of the object. */
+    public ObjectEntry get(
+            String bucket,
+            String key,
+            String versionId,
+            String etag,
+            long offset,
+            OutputStream target,
+            LongConsumer progress)
+            throws IOException, InterruptedException {
         GetObjectRequest.Builder request =
                 GetObjectRequest.newBuilder().setBucketName(bucket).setObjectKey(key);
         if (!versionId.isEmpty()) {
@@ -198,6 +211,10 @@ public final class ObjectServiceClient {
             for (GetObjectResponse next = call.read(); next != null; next = call.read()) {
                 if (next.hasMetadata()) {
                     entry = ObjectEntry.of(next.getMetadata());
+                    if (!etag.isEmpty() && !etag.equals(entry.etag())) {
+                        call.cancel("the object has another content", null);
+                        return entry;
+                    }
                 } else {
                     next.getChunk().writeTo(target);
                     received += next.getChunk().size();
