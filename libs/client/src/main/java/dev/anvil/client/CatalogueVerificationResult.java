@@ -46,7 +46,11 @@ public record CatalogueVerificationResult(
         }
     }
 
-    /** An object version, or the parts of an unfinished upload if there is an upload id. */
+    /**
+     * An object version, or the parts of an unfinished upload if there is an upload id.
+     *
+     * @param versionId ends with " (history)" if the version is only in the history, a snapshot or a branch
+     */
     public record StoredObject(String bucket, String key, String versionId, String uploadId) {}
 
     /** A missing shard. The drive and shard ids are empty if it was never written. */

@@ -64,6 +64,7 @@ public final class BlobReferenceFinder {
      *
      * @param version null for an upload
      * @param upload null for an object version
+     * @param inHistory whether the version remains only for the history, a snapshot or a branch
      * @param blobs the requested blobs that it references
      */
     public record Reference(
@@ -71,6 +72,7 @@ public final class BlobReferenceFinder {
             ObjectKey key,
             @Nullable VersionId version,
             @Nullable String upload,
+            boolean inHistory,
             List<BlobId> blobs) {
         public Reference {
             blobs = List.copyOf(blobs);
@@ -161,22 +163,24 @@ public final class BlobReferenceFinder {
 
     private List<FoundRow> find(String table, Position from, long end, List<BlobId> blobs) {
         String sql = table.equals("upload_part") ? UPLOADS : VERSIONS;
-        return database.statement(jdbc -> jdbc.sql(sql.formatted(table.equals("object_history") ? HISTORY : table))
+        boolean inHistory = table.equals("object_history");
+        return database.statement(jdbc -> jdbc.sql(sql.formatted(inHistory ? HISTORY : table))
                 .param("blobs", blobs.stream().map(BlobId::value).toArray(UUID[]::new))
                 .param("from", from.tid())
                 .param("to", "(" + end + ",0)")
                 .param("limit", MAX_REFERENCES)
-                .query((row, _) -> new FoundRow(row.getString("place"), reference(row)))
+                .query((row, _) -> new FoundRow(row.getString("place"), reference(row, inHistory)))
                 .list());
     }
 
-    private static Reference reference(ResultSet row) throws SQLException {
+    private static Reference reference(ResultSet row, boolean inHistory) throws SQLException {
         UUID version = row.getObject("version_id", UUID.class);
         return new Reference(
                 new BucketId(row.getObject("bucket_id", UUID.class)),
                 new ObjectKey(row.getString("key")),
                 version == null ? null : VersionUuidConverter.ofUuid(version),
                 row.getString("upload_id"),
+                inHistory,
                 Arrays.stream((UUID[]) row.getArray("blobs").getArray())
                         .map(BlobId::new)
                         .toList());

@@ -200,10 +200,12 @@ final class BlobCatalogueService extends UnaryGrpcService {
     private static ObjectOfBlobs message(BlobReferenceFinder.Reference reference) {
         VersionId version = reference.version();
         String upload = reference.upload();
+        // Without the note, an operator would delete the intact object that has this key and id now.
+        String note = reference.inHistory() ? " (history)" : "";
         ObjectOfBlobs.Builder message = ObjectOfBlobs.newBuilder()
                 .setBucketId(IdBytesConverter.of(reference.bucket()))
                 .setKey(reference.key().value())
-                .setVersionId(version == null ? "" : version.value())
+                .setVersionId(version == null ? "" : version.value() + note)
                 .setUploadId(upload == null ? "" : upload);
         reference.blobs().forEach(blob -> message.addBlobIds(IdBytesConverter.of(blob)));
         return message.build();

@@ -2,8 +2,11 @@ package dev.anvil.metadata.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.tuple;
 
+import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
@@ -11,10 +14,12 @@ import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.blob.BlobReferenceFinder;
 import dev.anvil.metadata.blob.PostRestoreDeletionHalt;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
+import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
 import dev.anvil.model.Quota;
@@ -37,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Examples of what the history does. {@link HistoryModelIT} combines its operations at random. */
 class HistoryIT {
@@ -185,6 +191,139 @@ class HistoryIT {
 
         assertThat(usage()).isEqualTo(BucketUsage.ZERO);
         refused(RefusalReason.NO_SUCH_BUCKET, () -> HISTORY.sizes(snapshot));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OFF, ObjectRemoved:Delete", "ENABLED, ObjectRemoved:DeleteMarkerCreated"})
+    void restoresAndMergesCreateOneEventForEachChangedKey(Versioning versioning, String removal) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        Stream.of("deleted", "replaced", "same").forEach(key -> CATALOGUE.put(bucket, key, 1));
+        BucketId past = HISTORY.now(bucket);
+        CATALOGUE.delete(bucket, "deleted");
+        CATALOGUE.put(bucket, "replaced", 2);
+        CATALOGUE.put(bucket, "new", 3);
+        CATALOGUE.buckets.setNotifications(bucket, new BucketName("photos"), "<rules/>");
+
+        HISTORY.run(BucketChangeRequest.restore(bucket, past, "", false));
+        BucketId branch = HISTORY.branch(bucket);
+        HISTORY.putMultipart(branch, "added", 4);
+        CATALOGUE.delete(branch, "same");
+        HISTORY.run(BucketChangeRequest.merge(bucket, branch, false));
+        CATALOGUE.put(branch, "conflict", 5);
+        CATALOGUE.put(branch, "refused", 5);
+        CATALOGUE.put(bucket, "conflict", 6);
+        HISTORY.run(BucketChangeRequest.merge(bucket, branch, false));
+
+        assertThat(column("select type || ' ' || key from event where bucket_id = ? order by event_id", bucket))
+                .containsExactly(
+                        "ObjectCreated:Copy deleted",
+                        removal + " new",
+                        "ObjectCreated:Copy replaced",
+                        "ObjectCreated:Copy added",
+                        removal + " same",
+                        "ObjectCreated:Put conflict");
+    }
+
+    @Test
+    void theVersionsOfRestoresAndMergesAreReplicatedInTheirOrder() {
+        BucketId bucket = HISTORY.bucket(Versioning.ENABLED);
+        CATALOGUE.database.call("select start_replication(?)", bucket.value());
+        CATALOGUE.put(bucket, "k", 1);
+        BucketId past = HISTORY.now(bucket);
+        CATALOGUE.put(bucket, "k", 2);
+        CATALOGUE.put(bucket, "new", 3);
+
+        UUID change = HISTORY.changes.start(BucketChangeRequest.restore(bucket, past, "", false), null);
+        HISTORY.advanceWhile(BucketChange.State.PREPARING, bucket, change);
+        // The restore is visible, but its rows are not applied yet.
+        CATALOGUE.put(bucket, "k", 4);
+        HISTORY.advanceWhile(BucketChange.State.APPLYING, bucket, change);
+        BucketId branch = HISTORY.branch(bucket);
+        HISTORY.putMultipart(branch, "k", 5);
+        HISTORY.run(BucketChangeRequest.merge(bucket, branch, false));
+
+        assertThat(column("""
+                        select u.key || ' ' || v.size
+                        from unreplicated_version u left join object_version v using (bucket_id, key, version_id)
+                        where u.bucket_id = ? order by u.key desc, u.position""", bucket).reversed())
+                .containsExactly("k 5", "k 4", "k 1", "k 2", "k 1", "new 0", "new 3")
+                .isEqualTo(versions(bucket));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void anExpiredObjectStaysInSnapshotsAndIsNotExpiredAgainAfterItsRestore(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        HISTORY.putMultipart(bucket, "k", 7);
+        ObjectVersion listed = CATALOGUE.get(bucket, "k");
+        BucketId snapshot = HISTORY.snapshot(bucket, "before");
+        BucketId branch = HISTORY.branch(bucket);
+        // As the lifecycle worker sends them.
+        Preconditions unchanged = new Preconditions(listed.etag().value(), null, null, listed.modified(), null);
+        DeletionRequest expiration = new DeletionRequest(new ObjectKey("k"), null, unchanged);
+
+        CATALOGUE.deletions.delete(bucket, expiration);
+        if (versioning == Versioning.ENABLED) {
+            CATALOGUE.deletions.delete(bucket, new DeletionRequest(new ObjectKey("k"), listed.version(), unchanged));
+        }
+        HISTORY.histories.setRetention(bucket, Duration.ZERO);
+
+        assertThat(CATALOGUE.reclaims())
+                .doesNotContainAnyElementsOf(listed.blobs().toList());
+        assertThat(HISTORY.sizes(bucket)).isEmpty();
+        assertThat(List.of(snapshot, branch))
+                .allSatisfy(state -> assertThat(HISTORY.sizes(state)).isEqualTo(Map.of("k", 7L)));
+
+        UUID change = HISTORY.changes.start(BucketChangeRequest.restore(bucket, snapshot, "", false), null);
+        HISTORY.advanceWhile(BucketChange.State.PREPARING, bucket, change);
+        refused(RefusalReason.PRECONDITION_FAILED, () -> CATALOGUE.deletions.delete(bucket, expiration));
+        HISTORY.advanceWhile(BucketChange.State.APPLYING, bucket, change);
+        refused(RefusalReason.PRECONDITION_FAILED, () -> CATALOGUE.deletions.delete(bucket, expiration));
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 7L));
+    }
+
+    @Test
+    void theVerificationTellsBlobsOfTheHistoryFromThoseOfCurrentObjects() {
+        HISTORY.putMultipart(bucket, "k", 1);
+        BucketId snapshot = HISTORY.snapshot(bucket, "held");
+        CATALOGUE.put(bucket, "k", 2);
+        HISTORY.histories.setRetention(bucket, Duration.ZERO);
+        CATALOGUE.expireHistory();
+        BlobId held = CATALOGUE.get(snapshot, "k").blobs().findFirst().orElseThrow();
+        BlobId current = CATALOGUE.get(bucket, "k").blobs().findFirst().orElseThrow();
+
+        BlobReferenceFinder finder = new BlobReferenceFinder(CATALOGUE.database);
+        List<BlobReferenceFinder.Reference> references = new ArrayList<>();
+        String next = "";
+        do {
+            BlobReferenceFinder.ReferencePage page = finder.find(List.of(held, current), next);
+            references.addAll(page.references());
+            next = page.next();
+        } while (!next.isEmpty());
+
+        assertThat(references)
+                .extracting("bucket", "blobs", "inHistory")
+                .containsExactlyInAnyOrder(tuple(bucket, List.of(held), true), tuple(bucket, List.of(current), false));
+    }
+
+    /** The statements for ordinary puts replace only rows that are not marked as copies. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPutOverARestoredObjectIsADifference(boolean copied) {
+        CATALOGUE.put(bucket, "k", 1);
+        BucketId first = HISTORY.now(bucket);
+        CATALOGUE.delete(bucket, "k");
+        HISTORY.run(BucketChangeRequest.restore(bucket, first, "", false));
+        CATALOGUE
+                .jdbc
+                .sql("update object_version set copied = ? where bucket_id = ?")
+                .params(copied, bucket.value())
+                .update();
+        CATALOGUE.put(bucket, "k", 2);
+
+        HISTORY.run(BucketChangeRequest.restore(bucket, first, "", false));
+
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 1L));
     }
 
     @Test
@@ -426,6 +565,10 @@ class HistoryIT {
                 .map(ObjectSummary.class::cast)
                 .map(version -> version.key() + " " + version.size())
                 .toList();
+    }
+
+    private static List<@Nullable String> column(String sql, BucketId bucket) {
+        return CATALOGUE.jdbc.sql(sql).param(bucket.value()).query(String.class).list();
     }
 
     private static void refused(RefusalReason reason, ThrowingCallable call) {

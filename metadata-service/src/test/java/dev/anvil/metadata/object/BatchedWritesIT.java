@@ -63,6 +63,26 @@ class BatchedWritesIT {
         Invariants.hold(catalogue);
     }
 
+    /** Otherwise restores and merges would take the new content for the one that it replaced. */
+    @Test
+    void putsOfABatchDoNotInheritTheOriginOfTheRowsThatTheyReplace() {
+        BucketId bucket = catalogue.bucket(Versioning.OFF);
+        shared.executeBatch(List.of(commit(bucket, "a", 1), commit(bucket, "b", 1)));
+        catalogue
+                .jdbc
+                .sql("update object_version set origin = gen_random_uuid()")
+                .update();
+
+        shared.executeBatch(List.of(commit(bucket, "a", 2), commit(bucket, "b", 2)));
+
+        assertThat(catalogue
+                        .jdbc
+                        .sql("select key from object_version where origin is null")
+                        .query(String.class)
+                        .list())
+                .containsExactlyInAnyOrder("a", "b");
+    }
+
     @Test
     void repeatedBatchHasNoEffect() {
         BucketId bucket = catalogue.bucket(Versioning.OFF);

@@ -55,6 +55,11 @@ class BackupAndRestoreIT {
             try (AllInOne suite = suite(old, server, "1s");
                     S3Client s3 = suite.client()) {
                 s3.createBucket(b -> b.bucket(BUCKET));
+                put(s3, "in-snapshot");
+                assertThat(suite.anvil("bucket", "snapshot", "create", BUCKET, "first")
+                                .output())
+                        .contains("first");
+                SIZES.forEach(size -> s3.deleteObject(b -> b.bucket(BUCKET).key("in-snapshot-" + size)));
                 put(s3, "before");
                 put(s3, "deleted-later");
                 dump(server, dumps);
@@ -63,7 +68,7 @@ class BackupAndRestoreIT {
                 Waiting.until(
                         "the deleted blobs are reclaimed",
                         Duration.ofSeconds(40),
-                        () -> counts(suite).equals(new Counts(2L * SIZES.size(), 0, 0, 0)));
+                        () -> counts(suite).equals(new Counts(3L * SIZES.size(), 0, 0, 0)));
                 // Simulates several months, and reports the new epoch to the drives.
                 server.execute("anvil_regional", "update catalogue set epoch = epoch + 1000000");
                 assertThat(verify(suite)).contains("\"fine\": true");
@@ -95,7 +100,7 @@ class BackupAndRestoreIT {
                 // The restored catalogue contains objects that were deleted since, and lacks those that were written
                 // since.
                 Counts counts = counts(suite);
-                assertThat(counts.blobs()).isEqualTo(2L * SIZES.size());
+                assertThat(counts.blobs()).isEqualTo(3L * SIZES.size());
                 assertThat(counts.lost()).isEqualTo(SIZES.size());
                 assertThat(counts.orphaned()).isEqualTo(shardsOf(SIZES));
                 String findings = verify(suite);
@@ -111,6 +116,15 @@ class BackupAndRestoreIT {
                                         .isEqualTo("ObjectLost");
                             });
                 }
+                assertThat(findings).doesNotContain("(history)");
+                // Afterwards only this snapshot has the lost content.
+                suite.anvil("bucket", "snapshot", "create", BUCKET, "second");
+                put(s3, "deleted-later");
+                assertThat(verify(suite))
+                        .contains("\"versionId\": \"null (history)\"")
+                        .doesNotContain("\"versionId\": \"null\"");
+                suite.anvil("bucket", "restore", BUCKET + "/in-snapshot", "--to", "first");
+                requireAll(s3, "in-snapshot");
                 put(s3, "new");
                 requireAll(s3, "new");
                 requireAll(s3, "before");
