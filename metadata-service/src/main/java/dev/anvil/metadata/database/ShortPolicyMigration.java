@@ -56,6 +56,11 @@ final class ShortPolicyMigration implements JavaMigration {
                 }
             }
             statement.execute("drop table short_policy");
+            // During a rolling upgrade, the earlier release reads and revokes policies by this name. It cannot add any.
+            statement.execute("""
+                    create view short_policy as
+                    select identity_id as user_id, short_action as action, short_resource as resource
+                    from inline_policy where short_action is not null""");
         }
     }
 }
