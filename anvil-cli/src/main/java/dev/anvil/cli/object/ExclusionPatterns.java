@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
  * the top of the folder. An excluded folder includes its content.
  */
 final class ExclusionPatterns implements Predicate<String> {
+    private static final String CHARACTER_CLASS = "\\[[^\\]/]+]";
+
     private final List<Pattern> patterns;
 
     ExclusionPatterns(List<String> globs) {
@@ -16,19 +18,28 @@ final class ExclusionPatterns implements Predicate<String> {
     }
 
     private static Pattern compile(String glob) {
+        if (glob.startsWith("!")) {
+            throw new IllegalArgumentException("--exclude '" + glob + "': a pattern cannot include files again with '!'");
+        }
         String path = glob.replaceFirst("/+$", "");
         StringBuilder regex = new StringBuilder(path.contains("/") ? "" : "(.*/)?");
-        for (String part : path.replaceFirst("^\\.?/", "").splitWithDelimiters("\\*\\*/?|\\*|\\?", -1)) {
+        for (String part : path.replaceFirst("^\\.?/", "").splitWithDelimiters("\\*\\*/?|\\*|\\?|" + CHARACTER_CLASS, -1)) {
             regex.append(
                     switch (part) {
                         case "**/" -> "(.*/)?";
                         case "**" -> ".*";
                         case "*" -> "[^/]*";
                         case "?" -> "[^/]";
-                        default -> Pattern.quote(part);
+                        default -> part.matches(CHARACTER_CLASS) ? characterClass(part) : Pattern.quote(part);
                     });
         }
         return Pattern.compile(regex + "(/.*)?", Pattern.DOTALL);
+    }
+
+    /** Also matches the brackets themselves, because they occur in names, and excluded files are not deleted. */
+    private static String characterClass(String part) {
+        String characters = part.substring(1, part.length() - 1).replaceAll("[\\\\\\[&]", "\\\\$0");
+        return "([" + characters.replaceFirst("^[!^](?=.)", "^/") + "]|" + Pattern.quote(part) + ")";
     }
 
     @Override

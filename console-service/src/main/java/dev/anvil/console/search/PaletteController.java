@@ -1,5 +1,6 @@
 package dev.anvil.console.search;
 
+import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.BucketEntry;
 import dev.anvil.console.bucket.BucketSettingDocument;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
@@ -39,6 +40,10 @@ final class PaletteController {
         Map<String, String> settings = new LinkedHashMap<>(Map.of("history", "History"));
         for (BucketSettingDocument setting : BucketSettingDocument.values()) {
             settings.put(setting.path(), setting.title());
+        }
+        if (api.role(session) != AppAdminRole.NONE) {
+            settings.put("replication", "Replication");
+            settings.put("quota", "Quota");
         }
         return new PaletteNames(
                 EmptyIfAccessDenied.get(() -> api.buckets(session).list("")).orElse(List.of()).stream()
