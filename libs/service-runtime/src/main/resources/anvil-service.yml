@@ -29,7 +29,7 @@ spring:
   grpc:
     server:
       observation:
-        # CallTimer measures calls at a fraction of the cost.
+        # GrpcCallMetricsInterceptor measures calls at a fraction of the cost.
         enabled: false
 
 logging:

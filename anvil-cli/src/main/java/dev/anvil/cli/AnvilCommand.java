@@ -12,7 +12,7 @@ import dev.anvil.cli.object.CopyCommand;
 import dev.anvil.cli.object.ListObjects;
 import dev.anvil.cli.object.MoveCommand;
 import dev.anvil.cli.object.ObjectCommands;
-import dev.anvil.cli.object.RemoveObjects;
+import dev.anvil.cli.object.RemoveObjectsCommand;
 import dev.anvil.cli.object.ShareCommand;
 import dev.anvil.cli.object.SyncCommand;
 import picocli.CommandLine.Command;
@@ -45,7 +45,7 @@ import picocli.CommandLine.HelpCommand;
             CopyCommand.class,
             MoveCommand.class,
             SyncCommand.class,
-            RemoveObjects.class,
+            RemoveObjectsCommand.class,
             ShareCommand.class,
             StatusCommand.class,
             DownCommand.class,

@@ -125,7 +125,7 @@ class CommandLineTest {
 
     @Test
     void allCommandsOfTheTrainingRunSucceed(@TempDir Path folder) throws IOException {
-        assertThat(ClientTrainingRun.run(folder)).isTrue();
+        assertThat(AotCacheTrainingRun.run(folder)).isTrue();
     }
 
     @Test

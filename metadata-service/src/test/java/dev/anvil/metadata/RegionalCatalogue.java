@@ -4,11 +4,11 @@ import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.ObjectCopy;
+import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.ResolvedVersion;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.blob.BlobSqlParameters;
@@ -161,7 +161,7 @@ public final class RegionalCatalogue implements AutoCloseable {
                 bucket,
                 new ObjectKey(key),
                 id,
-                new StoredContent(size, etag(id), List.of(), blob),
+                new UncommittedContent(size, etag(id), List.of(), blob),
                 ObjectAttributes.NONE,
                 preconditions,
                 null,
@@ -198,8 +198,8 @@ public final class RegionalCatalogue implements AutoCloseable {
         return deletions.delete(bucket, new DeletionRequest(new ObjectKey(key), version, Preconditions.NONE));
     }
 
-    public static ObjectCopy copy(BucketId fromBucket, String from, BucketId toBucket, String to) {
-        return new ObjectCopy(
+    public static ObjectCopyCommit copy(BucketId fromBucket, String from, BucketId toBucket, String to) {
+        return new ObjectCopyCommit(
                 fromBucket,
                 new ObjectKey(from),
                 null,

@@ -17,8 +17,8 @@ import dev.anvil.standalone.peer.InitialBucketCreator;
 import dev.anvil.standalone.peer.InitialTenantCreator;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.process.ConsoleProcess;
-import dev.anvil.standalone.process.LivenessCheck;
-import dev.anvil.standalone.process.OwnProgram;
+import dev.anvil.standalone.process.HangWatchdogScript;
+import dev.anvil.standalone.process.SelfLauncher;
 import dev.anvil.standalone.service.Services;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.Secrets;
@@ -97,7 +97,7 @@ final class Instance {
         UpSettings settings = requestedSettings.withFreePorts(progress::print);
         InstanceLogFile log = InstanceLogFile.to(folder.log(), settings.logFormat(), settings.logLevel());
         HeapDumps dumps = new HeapDumps(folder.dumps());
-        DetachedStart.lastExit().ifPresent(code -> reportCrash(code, dumps));
+        DetachedProcessLauncher.lastExit().ifPresent(code -> reportCrash(code, dumps));
         if (dumps.setPath()) {
             BackgroundTask limit = BackgroundTask.every(Duration.ofHours(1), "heap-dumps", dumps::allowOnePerDay);
             limit.start();
@@ -132,17 +132,18 @@ final class Instance {
         HostPort s3 = settings.roles().runs(ServiceRole.GATEWAY) ? withLocalHost(settings, settings.s3()) : management;
         // In a terminal, people stop and continue it with Ctrl-Z and `fg`.
         components.add(
-                "liveness check", LivenessCheck.start(management, s3, folder.dumps(), DetachedStart.isDetached()));
+                "liveness check",
+                HangWatchdogScript.start(management, s3, folder.dumps(), DetachedProcessLauncher.isDetached()));
         // The output may be kept in the log of a container or of systemd. There, only the start that has generated the
         // secret prints it.
         boolean showSecret =
                 accessKey.filter(InitialTenantCreator.AccessKey::isNew).isPresent()
-                        || DetachedStart.isDetached()
+                        || DetachedProcessLauncher.isDetached()
                         || System.console() != null && System.console().isTerminal();
         Optional<String> console =
                 startConsole(settings, secrets, services.consoleMetrics(), accessKey.filter(_ -> showSecret));
         new ReadyMessage(settings, accessKey, showSecret, console, redundancy).print(out);
-        if (!DetachedStart.isDetached()) {
+        if (!DetachedProcessLauncher.isDetached()) {
             log.showOnTerminal();
         }
         new CountDownLatch(1).await();
@@ -168,7 +169,7 @@ final class Instance {
                 ConsoleProcess.start(
                         settings,
                         secrets,
-                        new OwnProgram(StandaloneApplication.class),
+                        new SelfLauncher(StandaloneApplication.class),
                         metrics,
                         firstSignIn.map(key -> Credentials.of(key.id(), key.secret()))));
         Optional<String> address = console.awaitFirstStart(CONSOLE_TIMEOUT).map(path -> url.get() + path);

@@ -8,10 +8,10 @@ import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.cli.output.Output;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.history.DurationText;
+import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.standalone.join.Invitations;
 import dev.anvil.standalone.join.JoinToken;
-import dev.anvil.standalone.node.OwnAddress;
+import dev.anvil.standalone.node.OwnAddressDetector;
 import dev.anvil.standalone.setting.NetworkAddress;
 import java.io.IOException;
 import java.net.URI;
@@ -73,7 +73,7 @@ final class InviteCommand implements Callable<Integer> {
             throw new ClientFailure("no running instance in " + folder + ": start it with `"
                     + InvokedCommandName.asTyped() + " up --detach --data " + folder + "`");
         }
-        Optional<String> current = NetworkRestart.network(folder);
+        Optional<String> current = NetworkAccessRestarter.network(folder);
         if (current.isEmpty()) {
             joinNetwork(folder);
         } else if (network != null && !network.equals(current.get())) {
@@ -84,7 +84,7 @@ final class InviteCommand implements Callable<Integer> {
         EnvFile instance = EnvFile.read(folder.env());
         Instant now = Instant.now();
         JoinToken token = new JoinToken(
-                NetworkRestart.network(folder).orElseThrow(),
+                NetworkAccessRestarter.network(folder).orElseThrow(),
                 port(instance, InstanceVariableNames.ENDPOINT),
                 port(instance, InstanceVariableNames.S3_ENDPOINT),
                 clusterPort(instance),
@@ -93,7 +93,7 @@ final class InviteCommand implements Callable<Integer> {
                 new Invitation("anvil join " + token.text(), now.plus(validity).toString());
         output.show(
                 invitation,
-                () -> "On the other machine, run within " + DurationText.format(validity) + ":\n\n  "
+                () -> "On the other machine, run within " + HumanDurationFormat.format(validity) + ":\n\n  "
                         + invitation.command()
                         + "\n\nFor a package or a container, see \"Joining a cluster\" in docs/operations/scaling.md.\n");
         return 0;
@@ -101,7 +101,7 @@ final class InviteCommand implements Callable<Integer> {
 
     private void joinNetwork(DataFolder folder) throws IOException, InterruptedException {
         String address = Optional.ofNullable(network)
-                .or(OwnAddress::find)
+                .or(OwnAddressDetector::find)
                 .orElseThrow(() -> new ClientFailure("this machine has several addresses: give the one at which other"
                         + " machines reach it with --network ADDRESS"));
         // An invalid address must not stop the instance.
@@ -114,7 +114,7 @@ final class InviteCommand implements Callable<Integer> {
         }
         System.err.println("The instance listens for this machine only. It restarts with the address " + address
                 + ", which takes a few seconds.");
-        new NetworkRestart(folder).run(address);
+        new NetworkAccessRestarter(folder).run(address);
     }
 
     private static int port(EnvFile instance, String variable) {

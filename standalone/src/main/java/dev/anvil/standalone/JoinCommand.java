@@ -10,7 +10,7 @@ import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.standalone.join.JoinToken;
 import dev.anvil.standalone.join.Joining;
-import dev.anvil.standalone.node.OwnAddress;
+import dev.anvil.standalone.node.OwnAddressDetector;
 import dev.anvil.standalone.setting.RememberedSettings;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;
@@ -62,7 +62,7 @@ final class JoinCommand implements Callable<Integer> {
         JoinToken invitation = JoinToken.parse(
                 token.equals("-") ? new String(System.in.readAllBytes(), StandardCharsets.US_ASCII).strip() : token);
         DataFolder folder = options.folder();
-        UnusedFolder unused = UnusedFolder.require(folder);
+        NewNodeDataFolder unused = NewNodeDataFolder.require(folder);
         UpSettings settings =
                 UpCommand.readSettings(options, environment(invitation)).withFreePorts(System.out::println);
         Joining joining = new Joining(invitation, settings);
@@ -91,7 +91,7 @@ final class JoinCommand implements Callable<Integer> {
     /** Without another address, others reach this machine at the one from which it connects to the inviting node. */
     private static Map<String, String> environment(JoinToken invitation) {
         Map<String, String> environment = new HashMap<>(System.getenv());
-        OwnAddress.towards(new InetSocketAddress(invitation.host(), invitation.apiPort()))
+        OwnAddressDetector.towards(new InetSocketAddress(invitation.host(), invitation.apiPort()))
                 .ifPresent(address -> environment.merge(
                         RememberedSettings.NETWORK, address, (set, own) -> set.isBlank() ? own : set));
         return environment;
@@ -100,7 +100,7 @@ final class JoinCommand implements Callable<Integer> {
     /** The data folder is kept after a failure, because gateways may have stored shards on the new drives already. */
     private static void start(DataFolder folder, int drives) throws IOException, InterruptedException {
         List<String> up = List.of("up", "--data", folder.toString(), "--drives", String.valueOf(drives));
-        if (new DetachedStart(folder, up, System.out).await() != 0) {
+        if (new DetachedProcessLauncher(folder, up, System.out).await() != 0) {
             throw new ClientFailure("the node has the settings of the cluster, but did not start: see " + folder.log()
                     + ". Start it again with `" + InvokedCommandName.asTyped() + " up --data " + folder + "`");
         }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
             UpCommand.class,
             JoinCommand.class,
             InviteCommand.class,
-            ServerCommand.class,
+            MinioServerCommand.class,
             BootstrapCommand.class,
             ConsoleProcessCommand.class
         })

@@ -66,7 +66,7 @@ final class UpCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         UpSettings settings = readSettings(options, System.getenv());
         create(settings.folder());
-        return detach ? new DetachedStart(settings.folder(), arguments(), System.out).await() : run(settings);
+        return detach ? new DetachedProcessLauncher(settings.folder(), arguments(), System.out).await() : run(settings);
     }
 
     /** Also refuses data folders that cannot be used. */
@@ -102,7 +102,7 @@ final class UpCommand implements Callable<Integer> {
                 InstanceLock.acquire(folder).orElseThrow(() -> alreadyRunning(folder, OptionalLong.empty()))) {
             // `anvil down` may run between a crash and the restart. It deletes the supervisor file before it checks the
             // lock, and this process checks the file after it has acquired the lock, so one of them notices the other.
-            if (DetachedStart.lastExit().isPresent() && !Files.exists(folder.supervisor())) {
+            if (DetachedProcessLauncher.lastExit().isPresent() && !Files.exists(folder.supervisor())) {
                 return 0;
             }
             AotContexts.enableIfApplicable(settings, System.getenv(), System.getProperties());

@@ -93,7 +93,7 @@ class SupervisorFileTest {
     }
 
     private Process supervise(String instance) throws IOException {
-        try (InputStream script = DetachedStart.class.getResourceAsStream("supervise.sh")) {
+        try (InputStream script = DetachedProcessLauncher.class.getResourceAsStream("supervise.sh")) {
             return new ProcessBuilder(List.of(
                             "/bin/sh",
                             "-c",

@@ -1,7 +1,7 @@
 package dev.anvil.cli.admin;
 
 import dev.anvil.cli.connection.ConnectionOptions;
-import dev.anvil.cli.connection.S3Access;
+import dev.anvil.cli.connection.S3EndpointAndCredentials;
 import dev.anvil.cli.output.Output;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.GatewayConnection;
@@ -29,7 +29,7 @@ final class AdminCommandMixin {
         }
     }
 
-    S3Access s3() {
+    S3EndpointAndCredentials s3() {
         return connection.s3();
     }
 

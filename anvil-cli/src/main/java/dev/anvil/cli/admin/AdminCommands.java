@@ -33,8 +33,8 @@ import picocli.CommandLine.Command;
             SettingCommands.class,
             SecretEncryptionKeyCommands.class,
             SweepCommands.class,
-            ShowUsage.class,
-            ShowTraffic.class,
+            ShowUsageCommand.class,
+            ShowTrafficCommand.class,
             ListAudit.class,
             VerifyCatalogueCommand.class,
             ImportMinioCommand.class

@@ -1,6 +1,6 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.cli.connection.S3Access;
+import dev.anvil.cli.connection.S3EndpointAndCredentials;
 import dev.anvil.cli.minio.MinioImport;
 import dev.anvil.cli.minio.MinioImport.Mode;
 import dev.anvil.client.AdminServiceClient;
@@ -115,7 +115,7 @@ final class ImportMinioCommand implements Callable<Integer> {
         if (concurrency < 1) {
             throw new ClientFailure("--concurrency " + concurrency + ": give at least 1");
         }
-        S3Access minio = new S3Access(
+        S3EndpointAndCredentials minio = new S3EndpointAndCredentials(
                 address,
                 region,
                 required("MINIO_ROOT_USER"),

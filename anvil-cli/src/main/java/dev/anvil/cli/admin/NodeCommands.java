@@ -5,7 +5,7 @@ import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DrainPlan;
+import dev.anvil.client.DrainFeasibility;
 import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.NodeInfo;
@@ -127,7 +127,8 @@ final class NodeCommands {
         return admin.run(
                 server -> {
                     NodeInfo drained = find(server, node);
-                    DrainPlan plan = DrainPlan.of(drained, server.clusterView().nodes());
+                    DrainFeasibility plan =
+                            DrainFeasibility.of(drained, server.clusterView().nodes());
                     if (!plan.canStart() && !drained.drives().isEmpty()) {
                         throw new ClientFailure("node " + node + " cannot be drained. "
                                 + plan.obstacle().orElseThrow());
@@ -162,7 +163,7 @@ final class NodeCommands {
                     .map(TaskInfo::lastError)
                     .findFirst();
             if (error.isPresent()) {
-                Optional<String> obstacle = DrainPlan.of(
+                Optional<String> obstacle = DrainFeasibility.of(
                                 find(server, node.nodeId()),
                                 server.clusterView().nodes())
                         .obstacle();

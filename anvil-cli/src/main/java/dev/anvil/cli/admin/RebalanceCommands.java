@@ -1,6 +1,6 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.cli.output.RebalancingText;
+import dev.anvil.cli.output.RebalancingProgressFormatter;
 import dev.anvil.client.AdminServiceClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 final class RebalanceCommands {
     @Command(name = "status", description = "Show the progress and the expected end.", mixinStandardHelpOptions = true)
     int status(@Mixin AdminCommandMixin admin) {
-        return admin.run(AdminServiceClient::rebalancing, RebalancingText::of);
+        return admin.run(AdminServiceClient::rebalancing, RebalancingProgressFormatter::of);
     }
 
     @Command(
@@ -21,11 +21,11 @@ final class RebalanceCommands {
             description = "Stop moving objects until `resume`. Repairs and drains continue.",
             mixinStandardHelpOptions = true)
     int pause(@Mixin AdminCommandMixin admin) {
-        return admin.run(server -> server.pauseRebalancing(true), RebalancingText::of);
+        return admin.run(server -> server.pauseRebalancing(true), RebalancingProgressFormatter::of);
     }
 
     @Command(name = "resume", description = "Continue after `pause`.", mixinStandardHelpOptions = true)
     int resume(@Mixin AdminCommandMixin admin) {
-        return admin.run(server -> server.pauseRebalancing(false), RebalancingText::of);
+        return admin.run(server -> server.pauseRebalancing(false), RebalancingProgressFormatter::of);
     }
 }

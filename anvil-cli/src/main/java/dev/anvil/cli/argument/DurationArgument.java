@@ -1,6 +1,6 @@
 package dev.anvil.cli.argument;
 
-import dev.anvil.client.history.DurationText;
+import dev.anvil.client.history.HumanDurationFormat;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -9,7 +9,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class DurationArgument implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
-        return DurationText.parse(text)
+        return HumanDurationFormat.parse(text)
                 .orElseThrow(() -> new TypeConversionException(
                         "'" + text + "' is not a duration: write for example 90s, 15m, 24h or 7d"));
     }

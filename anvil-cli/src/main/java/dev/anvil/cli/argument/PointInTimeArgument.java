@@ -1,6 +1,6 @@
 package dev.anvil.cli.argument;
 
-import dev.anvil.client.history.DurationText;
+import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.model.PointInTime;
 import java.time.Clock;
 import java.time.DateTimeException;
@@ -75,7 +75,7 @@ public final class PointInTimeArgument implements ITypeConverter<PointInTime> {
     }
 
     private Optional<Instant> ago(String text) {
-        return DurationText.parse(text.replaceFirst(" ago$", "")).map(clock.instant()::minus);
+        return HumanDurationFormat.parse(text.replaceFirst(" ago$", "")).map(clock.instant()::minus);
     }
 
     /** Without a day, or with a day of the week, the result is the last such time. */

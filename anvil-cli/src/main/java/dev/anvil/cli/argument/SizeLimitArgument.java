@@ -1,16 +1,16 @@
 package dev.anvil.cli.argument;
 
-import dev.anvil.client.SizeLimit;
+import dev.anvil.client.SizeLimitParser;
 import java.util.OptionalLong;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses a {@link SizeLimit}. */
+/** Parses a {@link SizeLimitParser}. */
 public final class SizeLimitArgument implements ITypeConverter<OptionalLong> {
     @Override
     public OptionalLong convert(String text) {
         try {
-            return SizeLimit.parse(text);
+            return SizeLimitParser.parse(text);
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException(e.getMessage());
         }

@@ -7,5 +7,5 @@ import picocli.CommandLine.Command;
         name = "auth",
         description = "Print access tokens and temporary credentials.",
         mixinStandardHelpOptions = true,
-        subcommands = {PrintToken.class, CredentialProcess.class})
+        subcommands = {PrintTokenCommand.class, CredentialProcessCommand.class})
 public final class AuthCommands {}

@@ -48,7 +48,7 @@ public final class ConnectionOptions {
     }
 
     /** Returns the same server and credentials for requests of S3. */
-    public S3Access s3() {
+    public S3EndpointAndCredentials s3() {
         return settings().s3();
     }
 
@@ -106,7 +106,7 @@ public final class ConnectionOptions {
         return search().find(data, profile, endpoint, caFile);
     }
 
-    private static ConnectionSettingsSearch search() {
-        return new ConnectionSettingsSearch(System.getenv(), DataFolder.defaultPath(System.getenv()));
+    private static ConnectionSettingsResolver search() {
+        return new ConnectionSettingsResolver(System.getenv(), DataFolder.defaultPath(System.getenv()));
     }
 }

@@ -64,8 +64,9 @@ record ConnectionSettings(
     }
 
     /** The gateway answers requests of S3 on the same port. */
-    S3Access s3() {
-        return new S3Access(url(), region, clientId, clientSecret, sessionToken, CaFile.context(caFile.orElse(null)));
+    S3EndpointAndCredentials s3() {
+        return new S3EndpointAndCredentials(
+                url(), region, clientId, clientSecret, sessionToken, CaFile.context(caFile.orElse(null)));
     }
 
     /** Returns the address of S3 on the same port. */

@@ -4,7 +4,7 @@ import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.DurationArgument;
 import dev.anvil.cli.argument.PointInTimeArgument;
 import dev.anvil.cli.argument.SizeLimitArgument;
-import dev.anvil.cli.connection.S3Access;
+import dev.anvil.cli.connection.S3EndpointAndCredentials;
 import dev.anvil.cli.output.ShellWord;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
@@ -100,7 +100,7 @@ public final class BranchCommands {
         if (keys == null) {
             return summary + "\n" + review;
         }
-        S3Access s3 = history.s3();
+        S3EndpointAndCredentials s3 = history.s3();
         return String.join(
                 "\n",
                 "# " + summary,

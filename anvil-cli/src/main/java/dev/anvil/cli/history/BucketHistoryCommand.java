@@ -7,7 +7,7 @@ import dev.anvil.cli.output.Table;
 import dev.anvil.client.history.Branch;
 import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.BucketHistory;
-import dev.anvil.client.history.DurationText;
+import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.SnapshotSchedule;
 import java.time.Duration;
@@ -52,7 +52,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                             case "default" -> Optional.empty();
                             case "off", "0" -> Optional.of(Duration.ZERO);
                             default ->
-                                Optional.of(DurationText.parse(text)
+                                Optional.of(HumanDurationFormat.parse(text)
                                         .orElseThrow(() -> new TypeConversionException("'" + text
                                                 + "' is not a retention: write for example 12h, 7d, off or default")));
                         });
@@ -80,7 +80,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
         }
         table.row(
                 "retention",
-                (state.isOn() ? DurationText.format(state.retention()) : "off")
+                (state.isOn() ? HumanDurationFormat.format(state.retention()) : "off")
                         + (state.defaultRetention() ? " (the default)" : ""));
         if (state.isOn()) {
             table.row("can be restored to", "any time since " + HistoryText.earliestTime(state.earliest()));

@@ -1,7 +1,7 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.cli.connection.ConnectionOptions;
-import dev.anvil.cli.connection.S3Access;
+import dev.anvil.cli.connection.S3EndpointAndCredentials;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.output.Output;
 import dev.anvil.cli.output.ShellWord;
@@ -33,7 +33,7 @@ final class HistoryCommandMixin {
         }
     }
 
-    S3Access s3() {
+    S3EndpointAndCredentials s3() {
         return connection.s3();
     }
 

@@ -8,7 +8,7 @@ import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
-import dev.anvil.client.history.PlannedChange;
+import dev.anvil.client.history.PendingBucketChange;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -37,7 +37,7 @@ public final class MergeCommand implements Callable<Integer> {
     private boolean overwrite;
 
     @Mixin
-    private final ChangeMixin change = new ChangeMixin();
+    private final BulkChangeCommandMixin change = new BulkChangeCommandMixin();
 
     @Override
     public Integer call() {
@@ -52,27 +52,27 @@ public final class MergeCommand implements Callable<Integer> {
         }
         String target = branch.baseBucket();
         String subject = name + " into " + target;
-        PlannedChange planned = server.merge(branch, overwrite);
+        PendingBucketChange planned = server.merge(branch, overwrite);
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
-            var _ = history.show(summary, () -> ChangeMixin.previewText(summary, "merging " + subject));
+            var _ = history.show(summary, () -> BulkChangeCommandMixin.previewText(summary, "merging " + subject));
             if (summary.conflicts() > 0 && !overwrite) {
                 throw new ClientFailure("the merge would be refused because of "
                         + PlainText.count(summary.conflicts(), "conflict") + ". " + advice(target));
             }
             return 0;
         }
-        BucketChangeInfo merged = ChangeMixin.run(planned, target);
+        BucketChangeInfo merged = BulkChangeCommandMixin.run(planned, target);
         if (merged.state() == BucketChangeInfo.State.CONFLICT) {
             var _ = history.show(
-                    new ChangeMixin.Report(target, merged, null),
+                    new BulkChangeCommandMixin.Report(target, merged, null),
                     () -> merged.conflicts().stream()
                             .map(key -> "conflict: " + PlainText.escaped(key))
                             .collect(Collectors.joining("\n")));
             throw new ClientFailure(
                     name + " was not merged because of conflicts; --dry-run lists all of them. " + advice(target));
         }
-        return ChangeMixin.report(
+        return BulkChangeCommandMixin.report(
                 history,
                 ObjectSelection.wholeBucket(target),
                 merged,

@@ -11,7 +11,7 @@ import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
-import dev.anvil.client.history.PlannedChange;
+import dev.anvil.client.history.PendingBucketChange;
 import dev.anvil.model.PointInTime;
 import java.time.Instant;
 import java.util.concurrent.Callable;
@@ -64,7 +64,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private @Nullable String into;
 
     @Mixin
-    private final ChangeMixin change = new ChangeMixin();
+    private final BulkChangeCommandMixin change = new BulkChangeCommandMixin();
 
     @Override
     public Integer call() {
@@ -78,16 +78,16 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private int restore(HistoryServiceClient server, ObjectSelection objects) {
-        PlannedChange planned = server.restore(objects, to.toString());
+        PendingBucketChange planned = server.restore(objects, to.toString());
         String subject = objects + " to " + HistoryText.point(to);
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
-            return history.show(summary, () -> ChangeMixin.previewText(summary, "restoring " + subject));
+            return history.show(summary, () -> BulkChangeCommandMixin.previewText(summary, "restoring " + subject));
         }
-        return ChangeMixin.report(
+        return BulkChangeCommandMixin.report(
                 history,
                 objects,
-                ChangeMixin.run(planned, objects.bucket()),
+                BulkChangeCommandMixin.run(planned, objects.bucket()),
                 "restored " + subject,
                 "nothing to restore: " + objects + " has not changed since " + HistoryText.point(to));
     }
@@ -97,7 +97,7 @@ public final class RestoreCommand implements Callable<Integer> {
             DifferencePages.Summary summary = change.preview(server.objects(), objects, to);
             return history.show(
                     summary,
-                    () -> ChangeMixin.previewText(
+                    () -> BulkChangeCommandMixin.previewText(
                             summary, "restoring " + objects + " as of " + HistoryText.point(to) + " into " + target));
         }
         if (target.equals(objects.bucket())) {
@@ -107,9 +107,9 @@ public final class RestoreCommand implements Callable<Integer> {
         var _ = server.history().restore(objects, to.toString()).dryRun().summarize(0, _ -> false);
         server.buckets().create(target, "");
         BucketChangeInfo restored =
-                ChangeMixin.run(server.history().restoreInto(objects, to.toString(), target), target);
+                BulkChangeCommandMixin.run(server.history().restoreInto(objects, to.toString(), target), target);
         return history.show(
-                new ChangeMixin.Report(target, restored, null),
+                new BulkChangeCommandMixin.Report(target, restored, null),
                 () -> "created bucket " + target + " with " + PlainText.count(restored.added(), "object") + " ("
                         + new HumanReadableBytes(restored.bytes()) + ") from " + objects + " as of "
                         + HistoryText.point(to));

@@ -66,7 +66,7 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
         var _ = server.undeleteBucket(name);
         BucketChangeInfo undeleted;
         try {
-            undeleted = ChangeMixin.run(
+            undeleted = BulkChangeCommandMixin.run(
                     server.undelete(ObjectSelection.wholeBucket(name), since == null ? "" : since.toString()), name);
         } catch (StatusRuntimeException e) {
             throw new ClientFailure(
@@ -76,7 +76,7 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
                     e);
         }
         return history.show(
-                new ChangeMixin.Report(name, undeleted, null),
+                new BulkChangeCommandMixin.Report(name, undeleted, null),
                 () -> "brought back bucket " + name + " with " + PlainText.count(undeleted.added(), "object") + " ("
                         + new HumanReadableBytes(undeleted.bytes()) + ")");
     }

@@ -9,7 +9,7 @@ import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
-import dev.anvil.client.history.PlannedChange;
+import dev.anvil.client.history.PendingBucketChange;
 import dev.anvil.model.PointInTime;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
     private @Nullable PointInTime since;
 
     @Mixin
-    private final ChangeMixin change = new ChangeMixin();
+    private final BulkChangeCommandMixin change = new BulkChangeCommandMixin();
 
     @Override
     public Integer call() {
@@ -70,18 +70,18 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
     }
 
     private int undelete(HistoryServiceClient server, ObjectSelection objects) {
-        PlannedChange planned = server.undelete(objects, since == null ? "" : since.toString());
+        PendingBucketChange planned = server.undelete(objects, since == null ? "" : since.toString());
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
-            return history.show(summary, () -> ChangeMixin.previewText(summary, "undeleting " + objects));
+            return history.show(summary, () -> BulkChangeCommandMixin.previewText(summary, "undeleting " + objects));
         }
-        BucketChangeInfo undeleted = ChangeMixin.run(planned, objects.bucket());
+        BucketChangeInfo undeleted = BulkChangeCommandMixin.run(planned, objects.bucket());
         if (undeleted.objects() == 0) {
             throw new ClientFailure(nothingFound(objects));
         }
         String undo = history.restoreCommand(objects, undeleted.undoAt());
         return history.show(
-                new ChangeMixin.Report(objects.bucket(), undeleted, undo),
+                new BulkChangeCommandMixin.Report(objects.bucket(), undeleted, undo),
                 () -> "brought back " + (recursive ? PlainText.count(undeleted.added(), "object") + " in " : "")
                         + objects + " (" + new HumanReadableBytes(undeleted.bytes()) + ")\nto undo this: " + undo);
     }

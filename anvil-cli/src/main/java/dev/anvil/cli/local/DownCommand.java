@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 public final class DownCommand implements Callable<Integer> {
     @Mixin
-    private final DataOption data = new DataOption();
+    private final DataFolderOption data = new DataFolderOption();
 
     @Option(
             names = "--timeout",

@@ -1,7 +1,7 @@
 package dev.anvil.cli.local;
 
 import dev.anvil.cli.output.HumanReadableBytes;
-import dev.anvil.cli.output.RebalancingText;
+import dev.anvil.cli.output.RebalancingProgressFormatter;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.FailureTolerance;
@@ -134,7 +134,7 @@ record InstanceStatus(
                 .row("redundancy", redundancy == null ? "no drive is available yet" : redundancy.text())
                 .row("coder", withAdvice(coder));
         if (rebalancing != null) {
-            summary.row("rebalancing", RebalancingText.of(rebalancing));
+            summary.row("rebalancing", RebalancingProgressFormatter.of(rebalancing));
         }
         warnings.forEach(warning -> summary.row("WARNING", warning));
         drives.stream()

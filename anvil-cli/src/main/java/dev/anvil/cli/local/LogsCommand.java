@@ -34,7 +34,7 @@ public final class LogsCommand implements Callable<Integer> {
     private static final int DEFAULT_LINES = 100;
 
     @Mixin
-    private final DataOption data = new DataOption();
+    private final DataFolderOption data = new DataFolderOption();
 
     @Option(
             names = {"-n", "--lines"},

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
         footer = {"", "Exit code 0 if it is ready, otherwise 1."})
 public final class StatusCommand implements Callable<Integer> {
     @Mixin
-    private final DataOption data = new DataOption();
+    private final DataFolderOption data = new DataFolderOption();
 
     @Option(names = "--tasks", description = "Also list the background tasks of the services.")
     private boolean tasks;

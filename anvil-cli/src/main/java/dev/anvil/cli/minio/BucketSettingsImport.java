@@ -20,13 +20,13 @@ final class BucketSettingsImport {
     private static final String MARK_ELEMENT = "<Tag><Key>" + MARK + "</Key><Value>running</Value></Tag>";
     private static final List<String> COPIED = List.of("encryption", "policy", "object-lock");
 
-    private final S3Store minio;
-    private final S3Store anvil;
+    private final S3StoreClient minio;
+    private final S3StoreClient anvil;
     private final String bucket;
     private final List<String> problems;
 
     /** @param problems receives the settings that cannot be copied */
-    BucketSettingsImport(S3Store minio, S3Store anvil, String bucket, List<String> problems) {
+    BucketSettingsImport(S3StoreClient minio, S3StoreClient anvil, String bucket, List<String> problems) {
         this.minio = minio;
         this.anvil = anvil;
         this.bucket = bucket;
@@ -37,7 +37,7 @@ final class BucketSettingsImport {
     boolean isMarked() throws IOException, InterruptedException {
         try {
             return find(anvil, "tagging").orElse("").contains("<Key>" + MARK + "</Key>");
-        } catch (StoreFailure e) {
+        } catch (StoreRequestException e) {
             // The import could not have marked such a bucket.
             if (e.isForbidden()) {
                 return false;
@@ -89,7 +89,7 @@ final class BucketSettingsImport {
         return StoreRequest.of("PUT", bucket).with(setting, "");
     }
 
-    private Optional<String> find(S3Store store, String setting) throws IOException, InterruptedException {
+    private Optional<String> find(S3StoreClient store, String setting) throws IOException, InterruptedException {
         return store.find(StoreRequest.of("GET", bucket).with(setting, ""));
     }
 
@@ -132,7 +132,7 @@ final class BucketSettingsImport {
         if (versioning().equals("Suspended")) {
             try {
                 anvil.send(put("versioning"), versioning("Suspended"));
-            } catch (StoreFailure e) {
+            } catch (StoreRequestException e) {
                 problems.add("bucket " + bucket + ": its versioning is still enabled, because objects were copied"
                         + " in the last minutes. Suspend it later: aws s3api put-bucket-versioning --bucket " + bucket
                         + " --versioning-configuration Status=Suspended");

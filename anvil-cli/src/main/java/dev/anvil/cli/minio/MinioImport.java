@@ -1,7 +1,7 @@
 package dev.anvil.cli.minio;
 
 import dev.anvil.cli.connection.RequestSigner;
-import dev.anvil.cli.connection.S3Access;
+import dev.anvil.cli.connection.S3EndpointAndCredentials;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
@@ -122,10 +122,10 @@ public final class MinioImport implements AutoCloseable {
         }
     }
 
-    private final S3Store minio;
+    private final S3StoreClient minio;
     private final String rootUser;
     private final String rootSecret;
-    private final S3Store anvil;
+    private final S3StoreClient anvil;
     private final int concurrency;
     private final Consumer<String> log;
     private final List<String> problems = new ArrayList<>();
@@ -137,7 +137,8 @@ public final class MinioImport implements AutoCloseable {
      * @param concurrency the number of objects that are copied at the same time
      * @param log receives lines about the progress
      */
-    public MinioImport(S3Access minio, S3Access anvil, int concurrency, Consumer<String> log) {
+    public MinioImport(
+            S3EndpointAndCredentials minio, S3EndpointAndCredentials anvil, int concurrency, Consumer<String> log) {
         this.minio = store(minio);
         this.rootUser = minio.accessKey();
         this.rootSecret = minio.secretKey();
@@ -146,8 +147,8 @@ public final class MinioImport implements AutoCloseable {
         this.log = log;
     }
 
-    private static S3Store store(S3Access access) {
-        return new S3Store(
+    private static S3StoreClient store(S3EndpointAndCredentials access) {
+        return new S3StoreClient(
                 access.endpoint(),
                 new RequestSigner(access.region(), access.accessKey(), access.secretKey(), access.sessionToken()),
                 access.tls());
@@ -175,7 +176,7 @@ public final class MinioImport implements AutoCloseable {
         return importAll(mode, selected, drives, tenant, server);
     }
 
-    private static List<String> buckets(S3Store store) throws IOException, InterruptedException {
+    private static List<String> buckets(S3StoreClient store) throws IOException, InterruptedException {
         String document = store.send(new StoreRequest("GET", "/")).body();
         try {
             return XmlResponseElement.parse(document)
@@ -217,7 +218,7 @@ public final class MinioImport implements AutoCloseable {
                             + " still use MinIO, import it with --again --bucket " + bucket + ", which deletes objects"
                             + " that exist only in Anvil");
                 }
-            } catch (StoreFailure e) {
+            } catch (StoreRequestException e) {
                 // For example, another tenant has a bucket with this name.
                 problems.add("bucket " + bucket + ": " + e.getMessage());
             }
@@ -247,7 +248,7 @@ public final class MinioImport implements AutoCloseable {
     private MinioIdentities identities() throws IOException, InterruptedException {
         try {
             return MinioIdentities.read(minio.download(new StoreRequest("GET", "/minio/admin/v3/export-iam")));
-        } catch (StoreFailure e) {
+        } catch (StoreRequestException e) {
             throw new IOException(
                     minio + " is not MinIO, or " + rootUser + " is not its root user: " + e.getMessage(), e);
         }
@@ -263,19 +264,24 @@ public final class MinioImport implements AutoCloseable {
     private List<String> removedIdentities(MinioIdentities identities) throws IOException, InterruptedException {
         try {
             return new RemovedIdentityFinder(anvil::listIam, identities, rootUser).find();
-        } catch (StoreFailure e) {
+        } catch (StoreRequestException e) {
             problems.add("users: those of Anvil could not be compared with those of MinIO: " + e.getMessage());
             return List.of();
         }
     }
 
     private ImportProgress.Result compare(
-            S3Store from, S3Store to, String bucket, boolean objectLock, Mode mode, Collection<String> hiddenKeys)
+            S3StoreClient from,
+            S3StoreClient to,
+            String bucket,
+            boolean objectLock,
+            Mode mode,
+            Collection<String> hiddenKeys)
             throws IOException, InterruptedException {
         ImportProgress progress = new ImportProgress(bucket, log);
         VersionTransfer transfer = new VersionTransfer(from, to, bucket, objectLock, mode);
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            new BucketComparison(
+            new BucketVersionSynchronizer(
                             new VersionListing(from, bucket),
                             new VersionListing(to, bucket),
                             transfer,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads all versions in a bucket, key by key. Keeps one page in memory. */
 final class VersionListing {
-    private final S3Store store;
+    private final S3StoreClient store;
     private final StoreRequest request;
     /** An extension of MinIO, with which listings include tags and object lock. */
     private boolean withMetadata = true;
@@ -23,17 +23,18 @@ final class VersionListing {
     private String versionMarker = "";
     private boolean more = true;
 
-    VersionListing(S3Store store, String bucket) {
+    VersionListing(S3StoreClient store, String bucket) {
         this(store, StoreRequest.of("GET", bucket));
     }
 
-    private VersionListing(S3Store store, StoreRequest request) {
+    private VersionListing(S3StoreClient store, StoreRequest request) {
         this.store = store;
         this.request = request.with("versions", "").with("encoding-type", "url");
     }
 
     /** Returns the versions of one key. */
-    static List<ListedVersion> of(S3Store store, String bucket, String key) throws IOException, InterruptedException {
+    static List<ListedVersion> of(S3StoreClient store, String bucket, String key)
+            throws IOException, InterruptedException {
         VersionListing listing =
                 new VersionListing(store, StoreRequest.of("GET", bucket).with("prefix", key));
         List<ListedVersion> versions = listing.next();

@@ -1,7 +1,7 @@
 package dev.anvil.cli.minio;
 
 import dev.anvil.cli.minio.MinioImport.Mode;
-import dev.anvil.cli.minio.S3Store.Response;
+import dev.anvil.cli.minio.S3StoreClient.Response;
 import dev.anvil.client.XmlResponseElement;
 import dev.anvil.s3.xml.XmlText;
 import java.io.IOException;
@@ -55,15 +55,15 @@ final class VersionTransfer {
             "x-amz-storage-class",
             "x-amz-website-redirect-location");
 
-    private final S3Store from;
-    private final S3Store to;
+    private final S3StoreClient from;
+    private final S3StoreClient to;
     private final String bucket;
     private final boolean objectLock;
     private final Mode mode;
     private final InstantSource clock = InstantSource.system();
 
     /** @param objectLock whether the bucket has object lock */
-    VersionTransfer(S3Store from, S3Store to, String bucket, boolean objectLock, Mode mode) {
+    VersionTransfer(S3StoreClient from, S3StoreClient to, String bucket, boolean objectLock, Mode mode) {
         this.from = from;
         this.to = to;
         this.bucket = bucket;
@@ -80,7 +80,7 @@ final class VersionTransfer {
         } else if (version.isMultipart()) {
             try {
                 copyParts(version, List.of());
-            } catch (StoreFailure e) {
+            } catch (StoreRequestException e) {
                 if (!e.isMissingPart()) {
                     throw e;
                 }
@@ -117,7 +117,7 @@ final class VersionTransfer {
                 throw new ChangedException(version);
             }
             return source;
-        } catch (StoreFailure e) {
+        } catch (StoreRequestException e) {
             if (e.isNotFound()) {
                 throw new ChangedException(version);
             }
@@ -304,7 +304,7 @@ final class VersionTransfer {
     }
 
     /** Returns the tags and the object lock of a version. */
-    VersionSettings settings(S3Store store, ListedVersion version) throws IOException, InterruptedException {
+    VersionSettings settings(S3StoreClient store, ListedVersion version) throws IOException, InterruptedException {
         Response<String> head = store.send(StoreRequest.of("HEAD", bucket, version));
         return VersionSettings.of(
                 head.headers(),
@@ -373,7 +373,7 @@ final class VersionTransfer {
                     head.header("etag").replace("\"", ""),
                     Long.parseLong(head.header("content-length")),
                     null));
-        } catch (StoreFailure e) {
+        } catch (StoreRequestException e) {
             if (!e.isNotFound()) {
                 throw e;
             }
@@ -390,7 +390,7 @@ final class VersionTransfer {
         try {
             from.send(StoreRequest.of("HEAD", bucket, version));
             return false;
-        } catch (StoreFailure e) {
+        } catch (StoreRequestException e) {
             if (e.isNotFound() || e.isDeleteMarker()) {
                 return e.isNotFound();
             }

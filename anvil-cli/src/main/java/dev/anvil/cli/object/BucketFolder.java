@@ -21,7 +21,7 @@ record BucketFolder(ObjectServiceClient objects, TransferLocation.Remote locatio
             public @Nullable Entry next() throws InterruptedException {
                 while (entries.isEmpty() && more) {
                     ObjectEntryPage page =
-                            ThrottledCalls.call(() -> objects.list(location.bucket(), location.key(), "", token));
+                            SlowDownRetry.call(() -> objects.list(location.bucket(), location.key(), "", token));
                     for (ObjectEntry object : page.objects()) {
                         String name = object.key().substring(location.key().length());
                         if (!excluded.test(name)) {

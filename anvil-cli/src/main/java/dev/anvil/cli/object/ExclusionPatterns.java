@@ -19,11 +19,13 @@ final class ExclusionPatterns implements Predicate<String> {
 
     private static Pattern compile(String glob) {
         if (glob.startsWith("!")) {
-            throw new IllegalArgumentException("--exclude '" + glob + "': a pattern cannot include files again with '!'");
+            throw new IllegalArgumentException(
+                    "--exclude '" + glob + "': a pattern cannot include files again with '!'");
         }
         String path = glob.replaceFirst("/+$", "");
         StringBuilder regex = new StringBuilder(path.contains("/") ? "" : "(.*/)?");
-        for (String part : path.replaceFirst("^\\.?/", "").splitWithDelimiters("\\*\\*/?|\\*|\\?|" + CHARACTER_CLASS, -1)) {
+        for (String part :
+                path.replaceFirst("^\\.?/", "").splitWithDelimiters("\\*\\*/?|\\*|\\?|" + CHARACTER_CLASS, -1)) {
             regex.append(
                     switch (part) {
                         case "**/" -> "(.*/)?";

@@ -58,12 +58,12 @@ final class FileDownload {
         return PARTIAL_NAME.matcher(fileName.toLowerCase(Locale.ROOT)).matches();
     }
 
-    /** @param onlyCopy whether the object is deleted afterwards. The file is then durable, and replaces no other */
-    void run(ProgressBar progress, boolean onlyCopy) throws IOException, InterruptedException {
+    /** @param deletesSource whether the object is deleted afterwards. The file is then durable and replaces none */
+    void run(ProgressBar progress, boolean deletesSource) throws IOException, InterruptedException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new IOException(file + " exists and is not a regular file");
         }
-        if (onlyCopy) {
+        if (deletesSource) {
             requireFreeName();
         }
         Files.createDirectories(folder);
@@ -79,7 +79,7 @@ final class FileDownload {
                 throw new IOException("another command is downloading " + file);
             }
             fetch(channel, progress);
-            complete(channel, onlyCopy);
+            complete(channel, deletesSource);
         }
         // Not earlier, because this may open and close the file, which releases the locks of this process.
         Files.setLastModifiedTime(file, FileTime.from(source.entry().lastModified()));
@@ -114,8 +114,8 @@ final class FileDownload {
         }
     }
 
-    private void complete(FileChannel channel, boolean onlyCopy) throws IOException {
-        if (!onlyCopy) {
+    private void complete(FileChannel channel, boolean deletesSource) throws IOException {
+        if (!deletesSource) {
             Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             return;
         }

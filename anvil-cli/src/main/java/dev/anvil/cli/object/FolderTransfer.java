@@ -5,7 +5,7 @@ import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.PlainText;
 import dev.anvil.cli.output.ProgressBar;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.RefusalTrailer;
+import dev.anvil.client.RefusalReasonTrailer;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -218,7 +218,7 @@ final class FolderTransfer implements AutoCloseable {
             }
             TransferLocation to = target.resolve(entry.name());
             if (!settings.dryRun()) {
-                ThrottledCalls.call(() -> move ? transfer.move(item, to) : transfer.copy(item, to));
+                SlowDownRetry.call(() -> move ? transfer.move(item, to) : transfer.copy(item, to));
                 if (move) {
                     source.pruneAbove(entry.name());
                 }
@@ -269,7 +269,7 @@ final class FolderTransfer implements AutoCloseable {
         if (cause instanceof InterruptedException
                 || FATAL.contains(Status.fromThrowable(cause).getCode())
                 || (cause instanceof StatusRuntimeException refused
-                        && RefusalTrailer.reasonOf(refused).equals("NO_SUCH_BUCKET"))) {
+                        && RefusalReasonTrailer.reasonOf(refused).equals("NO_SUCH_BUCKET"))) {
             fatal.compareAndSet(null, new ClientFailure(PlainText.escaped(message), cause));
         } else {
             settings.failures().accept(message);

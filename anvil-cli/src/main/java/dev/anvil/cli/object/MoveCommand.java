@@ -39,7 +39,7 @@ public final class MoveCommand implements Callable<Integer> {
     private TransferLocation target = new TransferLocation.Pipe();
 
     @Mixin
-    private final FolderOptions folders = new FolderOptions();
+    private final BulkTransferOptions folders = new BulkTransferOptions();
 
     @Mixin
     private final TransferMixin transfers = new TransferMixin();

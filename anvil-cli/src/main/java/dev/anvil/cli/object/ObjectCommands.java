@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
             ShareCommand.class,
             ListObjects.class,
             HeadObject.class,
-            RemoveObjects.class,
+            RemoveObjectsCommand.class,
             UndeleteObjectsCommand.class,
             PurgeObjectCommand.class
         })

@@ -5,7 +5,7 @@ import dev.anvil.cli.output.ShellWord;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectEntryPage;
 import dev.anvil.client.ObjectServiceClient;
-import dev.anvil.client.RefusalTrailer;
+import dev.anvil.client.RefusalReasonTrailer;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
@@ -19,7 +19,7 @@ record ObjectFinder(ObjectServiceClient objects) {
             return new TransferItem.StoredObject(
                     location.bucket(), objects.head(location.bucket(), location.key(), versionId), versionId);
         } catch (StatusRuntimeException e) {
-            throw switch (RefusalTrailer.reasonOf(e)) {
+            throw switch (RefusalReasonTrailer.reasonOf(e)) {
                 case "NO_SUCH_KEY", "NO_SUCH_VERSION" -> missing(location, versionId);
                 case "METHOD_NOT_ALLOWED" ->
                     new ClientFailure(

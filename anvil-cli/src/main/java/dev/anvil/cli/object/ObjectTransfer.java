@@ -60,7 +60,7 @@ final class ObjectTransfer {
     boolean delete(TransferItem item) throws IOException, InterruptedException {
         return switch (item) {
             case TransferItem.StoredObject object ->
-                ThrottledCalls.call(() -> objects.deleteIfMatch(
+                SlowDownRetry.call(() -> objects.deleteIfMatch(
                         object.bucket(), object.entry().key(), object.entry().etag()));
             case TransferItem.LocalFile file -> file.isUnchanged() && Files.deleteIfExists(file.path());
             case TransferItem.StandardInput _, TransferItem.Unusable _ ->
@@ -68,11 +68,11 @@ final class ObjectTransfer {
         };
     }
 
-    private String copy(TransferItem source, TransferLocation target, boolean onlyCopy)
+    private String copy(TransferItem source, TransferLocation target, boolean deletesSource)
             throws IOException, InterruptedException {
         return switch (source) {
             case TransferItem.Unusable unusable -> throw new IOException(unusable.reason());
-            case TransferItem.StoredObject object -> copyObject(object, target, onlyCopy);
+            case TransferItem.StoredObject object -> copyObject(object, target, deletesSource);
             case TransferItem.LocalFile file
             when target instanceof TransferLocation.Remote remote -> upload(file, remote);
             case TransferItem.StandardInput _
@@ -88,7 +88,7 @@ final class ObjectTransfer {
         };
     }
 
-    private String copyObject(TransferItem.StoredObject source, TransferLocation target, boolean onlyCopy)
+    private String copyObject(TransferItem.StoredObject source, TransferLocation target, boolean deletesSource)
             throws IOException, InterruptedException {
         String key = source.entry().key();
         switch (target) {
@@ -108,7 +108,7 @@ final class ObjectTransfer {
                 Files.createDirectories(local.path());
             }
             case TransferLocation.Local local ->
-                new FileDownload(objects, source, local.path()).run(progress, onlyCopy);
+                new FileDownload(objects, source, local.path()).run(progress, deletesSource);
             case TransferLocation.Pipe _ -> {
                 OutputStream out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER_BYTES);
                 objects.get(source.bucket(), key, source.versionId(), 0, out, progress);
@@ -146,7 +146,7 @@ final class ObjectTransfer {
             throws IOException, InterruptedException {
         file.requireUnchanged();
         UploadPlan plan = new UploadPlan(file.size(), settings.partBytes());
-        ResumableUploads resumableUploads = new ResumableUploads(System.getenv());
+        ResumableUploadIdStore resumableUploads = new ResumableUploadIdStore(System.getenv());
         Path entry = resumableUploads.entry(server, target, file.path(), plan);
         ParallelUpload upload = new ParallelUpload(objects, target, file, plan, settings.parallel(), progress);
         Optional<String> savedId = resumableUploads.find(entry);

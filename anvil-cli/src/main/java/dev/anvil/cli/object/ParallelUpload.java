@@ -91,7 +91,7 @@ final class ParallelUpload {
             }
         }
         source.requireUnchanged();
-        return ThrottledCalls.call(() -> objects.completeUpload(target.bucket(), target.key(), uploadId, completed));
+        return SlowDownRetry.call(() -> objects.completeUpload(target.bucket(), target.key(), uploadId, completed));
     }
 
     private UploadedPartSummary put(FileChannel file, String uploadId, int number)
@@ -107,7 +107,7 @@ final class ParallelUpload {
                         target.bucket(), target.key(), uploadId, number, body, plan.length(number), sent);
             } catch (StatusRuntimeException e) {
                 progress.accept(-attemptBytes.get());
-                boolean temporary = e.getStatus().getCode() == Status.Code.UNAVAILABLE || ThrottledCalls.isThrottled(e);
+                boolean temporary = e.getStatus().getCode() == Status.Code.UNAVAILABLE || SlowDownRetry.isThrottled(e);
                 if (attempt == MAX_ATTEMPTS || !temporary) {
                     throw e;
                 }

@@ -133,7 +133,8 @@ final class TransferMixin {
     }
 
     /** Returns the exit code. */
-    int folder(TransferLocation source, TransferLocation target, FolderOptions options, String verb, FolderWork work)
+    int folder(
+            TransferLocation source, TransferLocation target, BulkTransferOptions options, String verb, FolderWork work)
             throws IOException, InterruptedException {
         requireObject(source, target);
         for (TransferLocation location : List.of(source, target)) {

@@ -1,6 +1,6 @@
 package dev.anvil.cli.output;
 
-import dev.anvil.client.RefusalTrailer;
+import dev.anvil.client.RefusalReasonTrailer;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.AccessDeniedException;
@@ -16,7 +16,7 @@ public final class ErrorMessageFormatter {
     public static String of(Throwable failure) {
         return switch (failure) {
             case StatusRuntimeException grpc
-            when RefusalTrailer.isLocked(grpc) ->
+            when RefusalReasonTrailer.isLocked(grpc) ->
                 String.valueOf(grpc.getStatus().getDescription());
             case StatusRuntimeException grpc -> ofStatus(grpc.getStatus());
             case NoSuchFileException missing -> "file not found: " + missing.getFile();

@@ -20,7 +20,8 @@ class LogsCommandTest {
     private static final String DENIED =
             request(60, "B2", "403 AccessDenied 0 9 5 us (s3:GetObject is denied: no policy allows it)");
     private static final String SUCCEEDED = request(50, "C3", "200 - 404 500 403 us");
-    private static final String WARNING = time(40) + " WARN  [http-1] [D4] d.a.g.h.ExceptionMapping: Request failed";
+    private static final String WARNING =
+            time(40) + " WARN  [http-1] [D4] d.a.g.h.ExceptionToS3ErrorConverter: Request failed";
     private static final String TRACE = "\tat dev.anvil.Example";
 
     @TempDir

@@ -2,7 +2,7 @@ package dev.anvil.console.admin;
 
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DrainPlan;
+import dev.anvil.client.DrainFeasibility;
 import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.FailureTolerance;
@@ -93,7 +93,7 @@ final class ClusterController {
         List<NodeInfo> others =
                 nodes.stream().filter(node -> !node.equals(chosen)).toList();
         model.addAttribute("node", chosen);
-        model.addAttribute("plan", DrainPlan.of(chosen, nodes));
+        model.addAttribute("plan", DrainFeasibility.of(chosen, nodes));
         model.addAttribute("redundancy", FailureTolerance.of(others).orElse(null));
     }
 
@@ -146,7 +146,8 @@ final class ClusterController {
         AdminServiceClient server = client.administration(session);
         List<NodeInfo> nodes = server.clusterView().nodes();
         model.addAttribute(
-                "obstacle", DrainPlan.of(find(nodes, node), nodes).obstacle().orElse(null));
+                "obstacle",
+                DrainFeasibility.of(find(nodes, node), nodes).obstacle().orElse(null));
         long left = server.nodeShards(node).stream()
                 .mapToLong(DriveShardCount::shards)
                 .sum();

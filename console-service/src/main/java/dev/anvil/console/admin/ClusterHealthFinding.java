@@ -1,7 +1,7 @@
 package dev.anvil.console.admin;
 
 import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DrainPlan;
+import dev.anvil.client.DrainFeasibility;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
@@ -56,7 +56,7 @@ public record ClusterHealthFinding(Level level, String title, String explanation
                 addDriveFindings(node, risk, findings);
             }
             if (node.state().equals("draining") && !node.drives().isEmpty() && count(tasks, "drain", "pending") > 0) {
-                DrainPlan.of(node, nodes)
+                DrainFeasibility.of(node, nodes)
                         .obstacle()
                         .ifPresent(obstacle -> findings.add(new ClusterHealthFinding(
                                 Level.WARN,

@@ -3,7 +3,7 @@ package dev.anvil.console.admin;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.BucketDetail;
 import dev.anvil.client.QuotaUpdate;
-import dev.anvil.client.SizeLimit;
+import dev.anvil.client.SizeLimitParser;
 import dev.anvil.client.TenantInfo;
 import dev.anvil.console.bucket.SettingsOverview;
 import dev.anvil.console.page.Notice;
@@ -68,7 +68,7 @@ final class QuotaController {
 
     private static OptionalLong limit(String text) {
         try {
-            return SizeLimit.parse(text.isBlank() ? "none" : text);
+            return SizeLimitParser.parse(text.isBlank() ? "none" : text);
         } catch (IllegalArgumentException _) {
             throw new ProblemException(
                     HttpStatus.BAD_REQUEST,

@@ -2,7 +2,7 @@ package dev.anvil.console.history;
 
 import dev.anvil.client.BucketServiceClient;
 import dev.anvil.client.BucketUsageAndPermissions;
-import dev.anvil.client.SizeLimit;
+import dev.anvil.client.SizeLimitParser;
 import dev.anvil.client.history.Branch;
 import dev.anvil.client.history.BranchOptions;
 import dev.anvil.client.history.BucketChangeInfo;
@@ -86,7 +86,7 @@ final class BranchesController {
 
     private static OptionalLong sizeLimit(String text) {
         try {
-            return SizeLimit.parse(text);
+            return SizeLimitParser.parse(text);
         } catch (IllegalArgumentException e) {
             throw new ProblemException(HttpStatus.BAD_REQUEST, "The size limit is not valid", e.getMessage() + ".");
         }
@@ -98,7 +98,7 @@ final class BranchesController {
         HistoryServiceClient history = api.history(session);
         Branch branch = branch(history, bucket);
         model.addAttribute("branch", branch);
-        model.addAttribute("summary", BoundedChanges.preview(history.merge(branch, false), MAX_LISTED));
+        model.addAttribute("summary", TimeLimitedChangeRunner.preview(history.merge(branch, false), MAX_LISTED));
         BucketUsageAndPermissions own = api.buckets(session).describe(bucket, "");
         BucketUsageAndPermissions base = api.buckets(session).describe(branch.baseBucket(), "");
         model.addAttribute("mayDelete", own.allows("bucket:branch") && own.allows("bucket:delete"));
@@ -118,7 +118,7 @@ final class BranchesController {
     ChangeOutcome merge(@PathVariable String bucket, @RequestBody MergeOptions options, ConsoleSession session) {
         HistoryServiceClient history = api.history(session);
         Branch branch = branch(history, bucket);
-        BucketChangeInfo merged = BoundedChanges.run(history.merge(branch, options.overwrite()));
+        BucketChangeInfo merged = TimeLimitedChangeRunner.run(history.merge(branch, options.overwrite()));
         if (merged.state() == BucketChangeInfo.State.CONFLICT) {
             throw new ProblemException(
                     HttpStatus.CONFLICT,

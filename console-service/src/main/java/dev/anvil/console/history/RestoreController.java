@@ -5,7 +5,7 @@ import dev.anvil.client.history.Difference;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
-import dev.anvil.client.history.PlannedChange;
+import dev.anvil.client.history.PendingBucketChange;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -67,7 +67,8 @@ final class RestoreController {
         model.addAttribute("objects", objects);
         model.addAttribute("at", at);
         model.addAttribute("undoable", history.describe(bucket).isOn());
-        model.addAttribute("summary", BoundedChanges.preview(history.restore(objects, at.toString()), MAX_LISTED));
+        model.addAttribute(
+                "summary", TimeLimitedChangeRunner.preview(history.restore(objects, at.toString()), MAX_LISTED));
         return "history/restore :: preview";
     }
 
@@ -91,26 +92,26 @@ final class RestoreController {
     }
 
     private static ChangeOutcome change(
-            String bucket, Selection selection, Function<ObjectSelection, PlannedChange> plan) {
+            String bucket, Selection selection, Function<ObjectSelection, PendingBucketChange> plan) {
         List<String> keys = selection.keys();
-        PlannedChange wholeFolder = plan.apply(new ObjectSelection(bucket, selection.prefix(), false));
+        PendingBucketChange wholeFolder = plan.apply(new ObjectSelection(bucket, selection.prefix(), false));
         if (keys.isEmpty() || (keys.size() > MAX_CHANGES && changesOnlySelected(wholeFolder, selection))) {
-            return ChangeOutcome.of(List.of(BoundedChanges.run(wholeFolder)), List.of());
+            return ChangeOutcome.of(List.of(TimeLimitedChangeRunner.run(wholeFolder)), List.of());
         }
         List<BucketChangeInfo> changes = new ArrayList<>();
         // A bucket has one change at a time, so the next one cannot start before a large one has ended.
         while (changes.size() < Math.min(keys.size(), MAX_CHANGES)
                 && (changes.isEmpty() || changes.getLast().hasEnded())) {
             String key = keys.get(changes.size());
-            changes.add(BoundedChanges.run(plan.apply(new ObjectSelection(bucket, key, !key.endsWith("/")))));
+            changes.add(TimeLimitedChangeRunner.run(plan.apply(new ObjectSelection(bucket, key, !key.endsWith("/")))));
         }
         return ChangeOutcome.of(changes, keys.subList(changes.size(), keys.size()));
     }
 
     /** After "Select all", one change of the folder usually has the same effect as thousands for its files. */
-    private static boolean changesOnlySelected(PlannedChange wholeFolder, Selection selection) {
+    private static boolean changesOnlySelected(PendingBucketChange wholeFolder, Selection selection) {
         Set<String> selected = Set.copyOf(selection.keys());
-        DifferencePages.Summary summary = BoundedChanges.preview(wholeFolder, MAX_COMPARED);
+        DifferencePages.Summary summary = TimeLimitedChangeRunner.preview(wholeFolder, MAX_COMPARED);
         return summary.complete()
                 && summary.omitted() == 0
                 && summary.differences().stream().map(Difference::key).allMatch(key -> {
@@ -124,7 +125,7 @@ final class RestoreController {
     String undeleteBucket(@PathVariable String bucket, ConsoleSession session, HttpServletResponse response) {
         HistoryServiceClient history = api.history(session);
         var _ = history.undeleteBucket(bucket);
-        BucketChangeInfo files = BoundedChanges.run(history.undelete(ObjectSelection.wholeBucket(bucket), ""));
+        BucketChangeInfo files = TimeLimitedChangeRunner.run(history.undelete(ObjectSelection.wholeBucket(bucket), ""));
         Notice.success(
                 response,
                 "Restored the bucket " + bucket + (files.isVisible() ? "" : ". Its files appear in a moment"));

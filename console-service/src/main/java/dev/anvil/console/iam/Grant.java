@@ -63,10 +63,10 @@ record Grant(Level level, String bucket, String prefix) {
     static Optional<Grant> recognise(JsonNode policy) {
         String resource = policy.at("/Statement/0/Resource").asString("");
         int slash = resource.indexOf('/');
-        if (!resource.startsWith(PolicyDraft.ARN) || slash < 0 || !resource.endsWith("*")) {
+        if (!resource.startsWith(AllowPolicyBuilder.ARN) || slash < 0 || !resource.endsWith("*")) {
             return Optional.empty();
         }
-        String bucket = resource.substring(PolicyDraft.ARN.length(), slash);
+        String bucket = resource.substring(AllowPolicyBuilder.ARN.length(), slash);
         String prefix = resource.substring(slash + 1, resource.length() - 1).replaceAll("\\$\\{([$?])}", "$1");
         return Arrays.stream(Level.values())
                 .map(level -> new Grant(level, bucket, prefix))
@@ -75,7 +75,7 @@ record Grant(Level level, String bucket, String prefix) {
     }
 
     String name() {
-        return PolicyDraft.name(level.name().toLowerCase(Locale.ROOT) + " " + bucket + "/" + prefix);
+        return AllowPolicyBuilder.name(level.name().toLowerCase(Locale.ROOT) + " " + bucket + "/" + prefix);
     }
 
     /** Returns the words after "may". */
@@ -85,8 +85,9 @@ record Grant(Level level, String bucket, String prefix) {
     }
 
     String document() {
-        String arn = PolicyDraft.ARN + bucket;
-        PolicyDraft policy = new PolicyDraft().allow(objectActions(), arn + "/" + PolicyDraft.startingWith(prefix));
+        String arn = AllowPolicyBuilder.ARN + bucket;
+        AllowPolicyBuilder policy =
+                new AllowPolicyBuilder().allow(objectActions(), arn + "/" + AllowPolicyBuilder.startingWith(prefix));
         if (level == Level.MANAGE && prefix.isEmpty()) {
             return policy.allow(List.of("s3:*"), arn).document();
         }
@@ -97,7 +98,7 @@ record Grant(Level level, String bucket, String prefix) {
                             : List.of("s3:ListBucket", "s3:ListBucketVersions", "s3:ListBucketMultipartUploads"),
                     arn);
             if (!prefix.isEmpty()) {
-                policy.ifPrefix("StringLike", PolicyDraft.startingWith(prefix));
+                policy.ifPrefix("StringLike", AllowPolicyBuilder.startingWith(prefix));
             }
         }
         // Clients ask for these before they do anything else.

@@ -46,14 +46,14 @@ public record PolicyProposal(String label, String document) {
         }
         List<String> action = List.of(denial.action());
         String arn = denial.resource();
-        String path = arn.substring(PolicyDraft.ARN.length());
+        String path = arn.substring(AllowPolicyBuilder.ARN.length());
         if (path.equals("*")) {
-            return List.of(of("In the whole account", new PolicyDraft().allow(action, arn)));
+            return List.of(of("In the whole account", new AllowPolicyBuilder().allow(action, arn)));
         }
         if (denial.resourceIsPrefix()) {
             return List.of(forFolder(action, path));
         }
-        PolicyDraft exact = new PolicyDraft().allow(action, AppPolicy.literal(arn));
+        AllowPolicyBuilder exact = new AllowPolicyBuilder().allow(action, AppPolicy.literal(arn));
         if (path.contains("/")) {
             return List.of(of("Only " + path, exact), forFolder(action, folderOf(path)));
         }
@@ -64,9 +64,9 @@ public record PolicyProposal(String label, String document) {
         String folder = folderOf(prefix);
         // A request without the parameter lists the empty prefix.
         exact.ifPrefix(prefix.isEmpty() ? "StringEqualsIfExists" : "StringEquals", AppPolicy.literal(prefix));
-        PolicyDraft wider = new PolicyDraft().allow(action, arn);
+        AllowPolicyBuilder wider = new AllowPolicyBuilder().allow(action, arn);
         if (!folder.isEmpty()) {
-            wider.ifPrefix("StringLike", PolicyDraft.startingWith(folder));
+            wider.ifPrefix("StringLike", AllowPolicyBuilder.startingWith(folder));
         }
         return List.of(
                 of("Only the listing of " + path + "/" + prefix, exact),
@@ -75,17 +75,17 @@ public record PolicyProposal(String label, String document) {
 
     /** Returns the name for the proposals, of which one is chosen. */
     static String name(DenialInfo denial) {
-        return PolicyDraft.name("allow " + denial.action().replace("s3:", "") + " "
-                + denial.resource().replace(PolicyDraft.ARN, "") + " " + denial.listedPrefix());
+        return AllowPolicyBuilder.name("allow " + denial.action().replace("s3:", "") + " "
+                + denial.resource().replace(AllowPolicyBuilder.ARN, "") + " " + denial.listedPrefix());
     }
 
     private static PolicyProposal forFolder(List<String> action, String path) {
         return of(
                 "Everything in " + path,
-                new PolicyDraft().allow(action, PolicyDraft.ARN + PolicyDraft.startingWith(path)));
+                new AllowPolicyBuilder().allow(action, AllowPolicyBuilder.ARN + AllowPolicyBuilder.startingWith(path)));
     }
 
-    private static PolicyProposal of(String label, PolicyDraft policy) {
+    private static PolicyProposal of(String label, AllowPolicyBuilder policy) {
         return new PolicyProposal(label, policy.document());
     }
 

@@ -50,9 +50,9 @@ public record PolicySummary(String name, List<String> sentences) {
                 .map(item -> item.asString(""))
                 .map(item -> switch (item) {
                     case "*" -> "everything";
-                    case PolicyDraft.ARN + "*" -> "all buckets";
-                    case PolicyDraft.ARN + "${*}" -> "the account";
-                    default -> item.replace(PolicyDraft.ARN, "");
+                    case AllowPolicyBuilder.ARN + "*" -> "all buckets";
+                    case AllowPolicyBuilder.ARN + "${*}" -> "the account";
+                    default -> item.replace(AllowPolicyBuilder.ARN, "");
                 })
                 .toList();
         return (negated ? "everything except " : "")

@@ -1,6 +1,6 @@
 package dev.anvil.console.limit;
 
-import dev.anvil.runtime.http.FairHttp11Protocol;
+import dev.anvil.runtime.http.ConnectionEvictingHttp11Protocol;
 import dev.anvil.runtime.memory.MemoryBudget;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -24,21 +24,21 @@ class LimitConfiguration {
     @Bean
     @ConditionalOnMissingBean
     static MemoryBudget memoryBudget() {
-        return MemoryBudget.ofThisProcess(ConsoleMemory.PROCESS_HEAP_BYTES);
+        return MemoryBudget.ofThisProcess(ConsoleMemoryLimits.PROCESS_HEAP_BYTES);
     }
 
     @Bean
-    static ConsoleMemory consoleMemory(MemoryBudget budget) {
-        return ConsoleMemory.open(budget);
+    static ConsoleMemoryLimits consoleMemory(MemoryBudget budget) {
+        return ConsoleMemoryLimits.open(budget);
     }
 
     @Bean
     @Order(Ordered.LOWEST_PRECEDENCE)
-    static WebServerFactoryCustomizer<TomcatServletWebServerFactory> connectionLimit(ConsoleMemory memory) {
+    static WebServerFactoryCustomizer<TomcatServletWebServerFactory> connectionLimit(ConsoleMemoryLimits memory) {
         int connections = memory.connections().maxItems(CONNECTION_BYTES);
         return factory -> {
-            factory.setProtocol(FairHttp11Protocol.class.getName());
-            factory.addContextValves(new FormValve());
+            factory.setProtocol(ConnectionEvictingHttp11Protocol.class.getName());
+            factory.addContextValves(new FormBufferingValve());
             factory.addConnectorCustomizers(connector -> limit(connector, connections));
         };
     }
@@ -50,7 +50,7 @@ class LimitConfiguration {
     }
 
     @Bean
-    static FilterRegistrationBean<Filter> requestMemoryRelease(ConsoleMemory memory) {
+    static FilterRegistrationBean<Filter> requestMemoryRelease(ConsoleMemoryLimits memory) {
         FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>((request, response, chain) -> {
             try {
                 chain.doFilter(request, response);

@@ -1,6 +1,6 @@
 package dev.anvil.console.object;
 
-import dev.anvil.console.limit.ConsoleMemory;
+import dev.anvil.console.limit.ConsoleMemoryLimits;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.preview.FileKind;
 import dev.anvil.console.session.ConsoleSession;
@@ -40,9 +40,9 @@ final class ContentController {
     private static final int MEMORY_BYTES = 192 << 10;
 
     private final S3ClientFactory s3;
-    private final ConsoleMemory memory;
+    private final ConsoleMemoryLimits memory;
 
-    ContentController(S3ClientFactory s3, ConsoleMemory memory) {
+    ContentController(S3ClientFactory s3, ConsoleMemoryLimits memory) {
         this.s3 = s3;
         this.memory = memory;
     }
@@ -60,7 +60,7 @@ final class ContentController {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        ContentRequestCheck.refuseScripts(request);
+        ScriptContentAccessCheck.refuseScripts(request);
         memory.transfers().reserve(request, MEMORY_BYTES);
         GetObjectRequest objectRequest = GetObjectRequest.builder()
                 .bucket(bucket)

@@ -3,7 +3,7 @@ package dev.anvil.console.object;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
-import dev.anvil.console.history.BoundedChanges;
+import dev.anvil.console.history.TimeLimitedChangeRunner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -66,7 +66,7 @@ public record FolderListing(
         if (next == null) {
             SearchPosition start =
                     SearchPosition.isPosition(after) ? SearchPosition.parse(after) : SearchPosition.START;
-            FolderScan scan = FolderScan.of(query.folder(), start.token(), client);
+            RecursiveListingPage scan = RecursiveListingPage.of(query.folder(), start.token(), client);
             String prefix = query.folder().prefix() + query.filter();
             scan.matches(query.filter(), start.key()).stream()
                     .filter(entry ->
@@ -85,7 +85,7 @@ public record FolderListing(
     /** Lists the first files in a folder and below it that an undeletion would bring back. */
     static FolderListing deletedInHistory(FolderQuery query, HistoryServiceClient history) {
         Folder folder = query.folder();
-        DifferencePages.Summary deleted = BoundedChanges.preview(
+        DifferencePages.Summary deleted = TimeLimitedChangeRunner.preview(
                 history.undelete(new ObjectSelection(folder.bucket(), folder.prefix() + query.filter(), false), ""),
                 MAX_SORTED);
         return new FolderListing(

@@ -1,7 +1,7 @@
 package dev.anvil.console.object;
 
 import dev.anvil.client.BucketUsageAndPermissions;
-import dev.anvil.console.limit.ConsoleMemory;
+import dev.anvil.console.limit.ConsoleMemoryLimits;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.S3ClientFactory;
@@ -32,9 +32,9 @@ final class FolderListingController {
 
     private final S3ClientFactory s3;
     private final SignedInGatewayClient api;
-    private final ConsoleMemory memory;
+    private final ConsoleMemoryLimits memory;
 
-    FolderListingController(S3ClientFactory s3, SignedInGatewayClient api, ConsoleMemory memory) {
+    FolderListingController(S3ClientFactory s3, SignedInGatewayClient api, ConsoleMemoryLimits memory) {
         this.s3 = s3;
         this.api = api;
         this.memory = memory;
@@ -109,7 +109,7 @@ final class FolderListingController {
             ConsoleSession session,
             HttpServletRequest request) {
         reservePage(request);
-        FolderScan scan = FolderScan.of(new Folder(bucket, prefix), after, s3.at(session, at));
+        RecursiveListingPage scan = RecursiveListingPage.of(new Folder(bucket, prefix), after, s3.at(session, at));
         return new Size(scan.files(), scan.bytes(), scan.next());
     }
 
@@ -146,8 +146,8 @@ final class FolderListingController {
         model.addAttribute("query", query);
         model.addAttribute(
                 "neighbours",
-                EmptyIfAccessDenied.get(() -> Neighbours.of(query, key, s3.at(session, at)))
-                        .orElse(new Neighbours(null, null)));
+                EmptyIfAccessDenied.get(() -> AdjacentObjectKeys.of(query, key, s3.at(session, at)))
+                        .orElse(new AdjacentObjectKeys(null, null)));
         return "object :: neighbours";
     }
 

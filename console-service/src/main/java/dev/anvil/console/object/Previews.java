@@ -1,6 +1,6 @@
 package dev.anvil.console.object;
 
-import dev.anvil.console.limit.ConsoleMemory;
+import dev.anvil.console.limit.ConsoleMemoryLimits;
 import dev.anvil.console.preview.FileKind;
 import dev.anvil.console.preview.FrameRenderer;
 import dev.anvil.console.preview.Preview;
@@ -28,10 +28,10 @@ final class Previews {
     /** The memory of a comparison with the maximum number of changes. */
     private static final int CHANGES_BYTES = 8 << 20;
 
-    private final ConsoleMemory memory;
+    private final ConsoleMemoryLimits memory;
     private final FrameRenderer frames;
 
-    Previews(ConsoleMemory memory, FrameRenderer frames) {
+    Previews(ConsoleMemoryLimits memory, FrameRenderer frames) {
         this.memory = memory;
         this.frames = frames;
     }

@@ -7,7 +7,7 @@ import org.springframework.http.HttpStatus;
  * How far a search has come.
  *
  * @param files the number of files that were searched
- * @param token the token of the next {@link FolderScan}, or empty
+ * @param token the token of the next {@link RecursiveListingPage}, or empty
  * @param key the last key that was searched, or empty
  */
 public record SearchPosition(long files, String token, String key) {
@@ -34,7 +34,7 @@ public record SearchPosition(long files, String token, String key) {
         return files + " " + token + " " + key;
     }
 
-    SearchPosition after(FolderScan scan) {
+    SearchPosition after(RecursiveListingPage scan) {
         return new SearchPosition(
                 files + scan.files(),
                 scan.next() == null ? "" : scan.next(),
@@ -43,6 +43,6 @@ public record SearchPosition(long files, String token, String key) {
 
     /** Returns whether the search waits for a click here. */
     public boolean pauses() {
-        return files >= AUTOMATIC_FILES && files % AUTOMATIC_FILES < FolderScan.PAGE_SIZE;
+        return files >= AUTOMATIC_FILES && files % AUTOMATIC_FILES < RecursiveListingPage.PAGE_SIZE;
     }
 }

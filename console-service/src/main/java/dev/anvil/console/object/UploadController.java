@@ -1,6 +1,6 @@
 package dev.anvil.console.object;
 
-import dev.anvil.console.limit.ConsoleMemory;
+import dev.anvil.console.limit.ConsoleMemoryLimits;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.S3ClientFactory;
@@ -36,9 +36,9 @@ final class UploadController {
     private static final int MAX_CHECKED_KEYS = 100;
 
     private final S3ClientFactory s3;
-    private final ConsoleMemory memory;
+    private final ConsoleMemoryLimits memory;
 
-    UploadController(S3ClientFactory s3, ConsoleMemory memory) {
+    UploadController(S3ClientFactory s3, ConsoleMemoryLimits memory) {
         this.s3 = s3;
         this.memory = memory;
     }

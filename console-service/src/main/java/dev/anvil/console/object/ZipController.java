@@ -1,6 +1,6 @@
 package dev.anvil.console.object;
 
-import dev.anvil.console.limit.ConsoleMemory;
+import dev.anvil.console.limit.ConsoleMemoryLimits;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.session.ConsoleSession;
@@ -48,9 +48,9 @@ final class ZipController {
     private static final int RESERVATION_BYTES = 64 << 10;
 
     private final S3ClientFactory s3;
-    private final ConsoleMemory memory;
+    private final ConsoleMemoryLimits memory;
 
-    ZipController(S3ClientFactory s3, ConsoleMemory memory) {
+    ZipController(S3ClientFactory s3, ConsoleMemoryLimits memory) {
         this.s3 = s3;
         this.memory = memory;
     }
@@ -65,7 +65,7 @@ final class ZipController {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        ContentRequestCheck.refuseScripts(request);
+        ScriptContentAccessCheck.refuseScripts(request);
         memory.transfers().reserve(request, BUFFER_BYTES);
         List<String> selection = List.of(request.getParameterMap().getOrDefault("key", new String[0]));
         S3Client client = s3.at(session, at);

@@ -1,6 +1,6 @@
 package dev.anvil.console.page;
 
-import dev.anvil.client.RefusalTrailer;
+import dev.anvil.client.RefusalReasonTrailer;
 import io.grpc.StatusRuntimeException;
 import java.util.Set;
 import org.apache.tomcat.util.http.InvalidParameterException;
@@ -82,10 +82,10 @@ public record Problem(HttpStatus status, String title, String explanation) {
         String message = failure.getStatus().getDescription() == null
                 ? failure.getStatus().getCode().toString()
                 : String.valueOf(failure.getStatus().getDescription());
-        if (RefusalTrailer.isLocked(failure)) {
+        if (RefusalReasonTrailer.isLocked(failure)) {
             return new Problem(HttpStatus.CONFLICT, "A lock prevents this", sentence(message));
         }
-        if (RefusalTrailer.reasonOf(failure).equals("QUOTA_EXCEEDED")) {
+        if (RefusalReasonTrailer.reasonOf(failure).equals("QUOTA_EXCEEDED")) {
             return quotaExceeded(message);
         }
         return switch (failure.getStatus().getCode()) {

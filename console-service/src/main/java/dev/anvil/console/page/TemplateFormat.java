@@ -1,6 +1,6 @@
 package dev.anvil.console.page;
 
-import dev.anvil.client.history.DurationText;
+import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.model.PointInTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,7 @@ public final class TemplateFormat {
 
     /** Formats a duration without rounding, for example {@code 36 hours}. */
     public String exactDuration(Duration duration) {
-        return DurationText.format(duration);
+        return HumanDurationFormat.format(duration);
     }
 
     /** Returns the time of a point in time, or null for a snapshot. */

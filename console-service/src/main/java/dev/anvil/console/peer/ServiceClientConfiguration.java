@@ -1,7 +1,7 @@
 package dev.anvil.console.peer;
 
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.console.limit.ConsoleMemory;
+import dev.anvil.console.limit.ConsoleMemoryLimits;
 import java.net.URI;
 import java.time.Duration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -25,7 +25,7 @@ class ServiceClientConfiguration {
     private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(60);
 
     @Bean
-    SignedInGatewayClient adminClient(GatewaySettings settings, ConsoleMemory memory) {
+    SignedInGatewayClient adminClient(GatewaySettings settings, ConsoleMemoryLimits memory) {
         URI api = settings.api();
         boolean tls = "https".equals(api.getScheme());
         int port = api.getPort() >= 0 ? api.getPort() : tls ? 443 : 80;

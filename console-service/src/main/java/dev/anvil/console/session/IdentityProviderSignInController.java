@@ -5,7 +5,7 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.client.signin.OpenIdClient;
 import dev.anvil.client.signin.OpenIdClient.BrowserSignIn;
 import dev.anvil.client.signin.SignInProvider;
-import dev.anvil.client.signin.SignInRefusal;
+import dev.anvil.client.signin.SignInRefusedException;
 import dev.anvil.client.signin.TemporaryCredentials;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -151,7 +151,7 @@ final class IdentityProviderSignInController {
                         request,
                         response);
                 return "redirect:" + target;
-            } catch (SignInRefusal e) {
+            } catch (SignInRefusedException e) {
                 attemptLimit.failed(address, name.strip());
                 problem = e.reason() + ".";
             } catch (ClientFailure _) {

@@ -1,7 +1,7 @@
 package dev.anvil.console.session;
 
 import com.github.benmanes.caffeine.cache.Ticker;
-import dev.anvil.console.limit.ConsoleMemory;
+import dev.anvil.console.limit.ConsoleMemoryLimits;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
@@ -35,12 +35,12 @@ class SessionConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    static FailedSignInLimiter attemptLimit(ConsoleMemory memory) {
+    static FailedSignInLimiter attemptLimit(ConsoleMemoryLimits memory) {
         return new FailedSignInLimiter(memory.failedSignIns(), Ticker.systemTicker());
     }
 
     @Bean
-    static FilterRegistrationBean<SessionFilter> sessionFilter(SessionCookies cookies, ConsoleMemory memory) {
+    static FilterRegistrationBean<SessionFilter> sessionFilter(SessionCookies cookies, ConsoleMemoryLimits memory) {
         FilterRegistrationBean<SessionFilter> filter =
                 new FilterRegistrationBean<>(new SessionFilter(cookies, memory.forms()));
         filter.setOrder(Ordered.HIGHEST_PRECEDENCE + 10);

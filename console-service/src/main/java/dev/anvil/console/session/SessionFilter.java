@@ -1,6 +1,6 @@
 package dev.anvil.console.session;
 
-import dev.anvil.console.limit.RequestMemory;
+import dev.anvil.console.limit.RequestMemoryLimiter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -32,10 +32,10 @@ final class SessionFilter extends OncePerRequestFilter {
     private static final Pattern UPLOAD_PATH = Pattern.compile("/buckets/[^/]+/uploads/(whole|[^/]+/[0-9]+)");
 
     private final SessionCookies cookies;
-    private final RequestMemory memory;
+    private final RequestMemoryLimiter memory;
 
     /** @param memory the memory for large forms */
-    SessionFilter(SessionCookies cookies, RequestMemory memory) {
+    SessionFilter(SessionCookies cookies, RequestMemoryLimiter memory) {
         this.cookies = cookies;
         this.memory = memory;
     }

@@ -135,8 +135,9 @@ class FolderSearchTest {
         addNumbered("a/b/%04d", 1_200);
         keys.addAll(List.of("a/c/", "b"));
 
-        FolderScan first = FolderScan.of(new Folder("bucket", "a/"), "", s3);
-        FolderScan second = FolderScan.of(new Folder("bucket", "a/"), String.valueOf(first.next()), s3);
+        RecursiveListingPage first = RecursiveListingPage.of(new Folder("bucket", "a/"), "", s3);
+        RecursiveListingPage second =
+                RecursiveListingPage.of(new Folder("bucket", "a/"), String.valueOf(first.next()), s3);
 
         assertThat(first.bytes()).isEqualTo(2_000);
         assertThat(second.files()).isEqualTo(200);
@@ -147,10 +148,12 @@ class FolderSearchTest {
     void neighboursAreFilesOfTheSameFolderInItsOrder() {
         keys.addAll(List.of("f/", "f/a", "f/b", "f/b/inside", "f/c", "g"));
 
-        assertThat(Neighbours.of(query("f/", "", SortOrder.NAME), "f/a", s3)).isEqualTo(new Neighbours(null, "f/b"));
-        assertThat(Neighbours.of(query("f/", "", SortOrder.NAME), "f/c", s3)).isEqualTo(new Neighbours("f/b", null));
-        assertThat(Neighbours.of(query("f/", "", SortOrder.NAME_REVERSED), "f/b", s3))
-                .isEqualTo(new Neighbours("f/c", "f/a"));
+        assertThat(AdjacentObjectKeys.of(query("f/", "", SortOrder.NAME), "f/a", s3))
+                .isEqualTo(new AdjacentObjectKeys(null, "f/b"));
+        assertThat(AdjacentObjectKeys.of(query("f/", "", SortOrder.NAME), "f/c", s3))
+                .isEqualTo(new AdjacentObjectKeys("f/b", null));
+        assertThat(AdjacentObjectKeys.of(query("f/", "", SortOrder.NAME_REVERSED), "f/b", s3))
+                .isEqualTo(new AdjacentObjectKeys("f/c", "f/a"));
     }
 
     @Test
@@ -158,10 +161,10 @@ class FolderSearchTest {
         addNumbered("%04d", 9_000);
         FolderQuery query = query("", "", SortOrder.NAME);
 
-        assertThat(Neighbours.of(query, "0999", s3)).isEqualTo(new Neighbours("0998", "1000"));
-        assertThat(Neighbours.of(query, "1000", s3)).isEqualTo(new Neighbours("0999", "1001"));
+        assertThat(AdjacentObjectKeys.of(query, "0999", s3)).isEqualTo(new AdjacentObjectKeys("0998", "1000"));
+        assertThat(AdjacentObjectKeys.of(query, "1000", s3)).isEqualTo(new AdjacentObjectKeys("0999", "1001"));
         requests = 0;
-        assertThat(Neighbours.of(query, "8000", s3)).isEqualTo(new Neighbours(null, "8001"));
+        assertThat(AdjacentObjectKeys.of(query, "8000", s3)).isEqualTo(new AdjacentObjectKeys(null, "8001"));
         assertThat(requests).isEqualTo(6);
     }
 }

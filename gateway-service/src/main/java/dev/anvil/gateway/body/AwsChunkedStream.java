@@ -142,7 +142,7 @@ final class AwsChunkedStream extends BulkInputStream {
             String name = line.substring(0, colon).strip().toLowerCase(Locale.ROOT);
             String value = line.substring(colon + 1).strip();
             trailers.put(name, value);
-            if (signed && !name.equals(VerifiedStream.TRAILER_SIGNATURE)) {
+            if (signed && !name.equals(DigestVerifyingStream.TRAILER_SIGNATURE)) {
                 trailersAsSigned.append(name).append(':').append(value).append('\n');
             }
         }

@@ -29,6 +29,6 @@ public final class DigestingBodyStreamFactory {
         DeclaredDigests none =
                 new DeclaredDigests(OptionalLong.empty(), new PayloadVerification.Unsigned(), null, null);
         RequiredBodyDigests digests = new RequiredBodyDigests(none, computed);
-        return new VerifiedStream(bytes, none, digests, pipeline.apply(digests.all()));
+        return new DigestVerifyingStream(bytes, none, digests, pipeline.apply(digests.all()));
     }
 }

@@ -32,7 +32,7 @@ public final class HttpRequestBody implements RequestBody, AutoCloseable {
     private final PayloadVerification verification;
     private final BlockPool pool;
     private @Nullable DeclaredDigests declared;
-    private @Nullable VerifiedStream opened;
+    private @Nullable DigestVerifyingStream opened;
     private @Nullable FailureTrackingInputStream forwarded;
 
     public HttpRequestBody(Source source, RequestHeaders headers, PayloadVerification verification, BlockPool pool) {
@@ -86,12 +86,12 @@ public final class HttpRequestBody implements RequestBody, AutoCloseable {
 
     private <T> T readDocument(DeclaredDigests declared, int limit, Function<InputStream, T> parser) {
         if (declared.length().orElse(0) > limit) {
-            throw DocumentStream.tooLong(limit);
+            throw SizeLimitedDocumentStream.tooLong(limit);
         }
         if (declared.length().isEmpty() && !headers.contains("transfer-encoding")) {
             return parser.apply(InputStream.nullInputStream());
         }
-        try (DocumentStream document = new DocumentStream(open(declared, Set.of()), limit)) {
+        try (SizeLimitedDocumentStream document = new SizeLimitedDocumentStream(open(declared, Set.of()), limit)) {
             T parsed;
             try {
                 parsed = parser.apply(document);
@@ -146,7 +146,7 @@ public final class HttpRequestBody implements RequestBody, AutoCloseable {
         try {
             InputStream raw = source.open();
             DigestPipeline pipeline = large ? new ParallelDigests(pool, all) : DigestPipeline.inline(all);
-            opened = new VerifiedStream(raw, declared, digests, pipeline);
+            opened = new DigestVerifyingStream(raw, declared, digests, pipeline);
             return opened;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.content;
 
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.gateway.body.BlockPool;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.body.DigestingBodyStreamFactory;
@@ -30,7 +30,7 @@ public final class ContentCopier {
     }
 
     /** See {@link ContentWriter#commit}. */
-    public <T> T commit(StoredContent content, Supplier<T> commit) {
+    public <T> T commit(UncommittedContent content, Supplier<T> commit) {
         return writer.commit(content, commit);
     }
 

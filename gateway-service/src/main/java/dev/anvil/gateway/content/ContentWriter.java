@@ -2,7 +2,7 @@ package dev.anvil.gateway.content;
 
 import dev.anvil.blob.BlobWriter;
 import dev.anvil.blob.TooFewDrivesException;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.gateway.body.BodyDigests;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.cluster.PlacementViewSource;
@@ -79,7 +79,7 @@ public final class ContentWriter {
      *
      * @param commit throws a {@link ServiceFailure}, or an exception caused by one, if the content was not committed
      */
-    public <T> T commit(StoredContent content, Supplier<T> commit) {
+    public <T> T commit(UncommittedContent content, Supplier<T> commit) {
         try {
             return commit.get();
         } catch (RuntimeException e) {

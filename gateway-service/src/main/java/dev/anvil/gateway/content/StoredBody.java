@@ -1,6 +1,6 @@
 package dev.anvil.gateway.content;
 
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.gateway.body.BodyDigests;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
@@ -19,13 +19,13 @@ public record StoredBody(
     /**
      * Returns the content with the checksums that are to be stored. Others were computed only to verify a signature.
      */
-    public StoredContent toStoredContent(Set<Checksum.Algorithm> kept) {
+    public UncommittedContent toStoredContent(Set<Checksum.Algorithm> kept) {
         List<StoredChecksum> checksums = kept.stream()
                 .sorted()
                 .flatMap(algorithm -> digests.checksum(algorithm).stream())
                 .map(StoredChecksum::ofFullObject)
                 .toList();
         ETag etag = dataKey == null ? digests.md5() : dataKey.etag(digests.md5());
-        return new StoredContent(digests.length(), etag, checksums, layout);
+        return new UncommittedContent(digests.length(), etag, checksums, layout);
     }
 }

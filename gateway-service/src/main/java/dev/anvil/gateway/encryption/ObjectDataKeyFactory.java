@@ -22,12 +22,13 @@ public final class ObjectDataKeyFactory {
     private static final byte[] NO_DATA = {};
 
     private final SecureRandom random = new SecureRandom();
-    private final InstallationKeys installationKeys;
+    private final InstallationEncryptionKeys installationKeys;
     private final KeyProvider keyProvider;
     private final Optional<String> defaultKeyName;
 
     /** @param defaultKeyName the key for SSE-KMS requests that name none; if empty, such requests are refused */
-    ObjectDataKeyFactory(InstallationKeys installationKeys, KeyProvider keyProvider, Optional<String> defaultKeyName) {
+    ObjectDataKeyFactory(
+            InstallationEncryptionKeys installationKeys, KeyProvider keyProvider, Optional<String> defaultKeyName) {
         this.installationKeys = installationKeys;
         this.keyProvider = keyProvider;
         this.defaultKeyName = defaultKeyName;
@@ -35,7 +36,7 @@ public final class ObjectDataKeyFactory {
 
     /** Wraps with the first key and unwraps with all of them. Any name is permitted. */
     public static ObjectDataKeyFactory of(byte[]... installationKeys) {
-        InstallationKeys keys = new InstallationKeys(List.of(installationKeys));
+        InstallationEncryptionKeys keys = new InstallationEncryptionKeys(List.of(installationKeys));
         return new ObjectDataKeyFactory(
                 keys, new LocalKeyProvider(keys, Set.of()), Optional.of(EncryptionSettings.DEFAULT_KEY_NAME));
     }

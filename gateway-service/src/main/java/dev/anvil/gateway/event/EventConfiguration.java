@@ -1,7 +1,7 @@
 package dev.anvil.gateway.event;
 
 import dev.anvil.gateway.setting.SettingType;
-import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.tls.TrustedAuthorities;
@@ -23,7 +23,7 @@ class EventConfiguration {
     }
 
     @Bean
-    Webhooks webhooks(EventSettings settings, StoredSettings stored) {
+    Webhooks webhooks(EventSettings settings, StoredSettingCache stored) {
         return new Webhooks(settings.webhooks(), stored);
     }
 

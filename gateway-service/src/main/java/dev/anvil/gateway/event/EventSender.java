@@ -3,7 +3,7 @@ package dev.anvil.gateway.event;
 import dev.anvil.catalogue.queue.ObjectEvent;
 import dev.anvil.gateway.event.EventSettings.Webhook;
 import dev.anvil.runtime.background.BackgroundTask;
-import dev.anvil.runtime.background.LeasedWork;
+import dev.anvil.runtime.background.LeasedQueueConsumer;
 import dev.anvil.s3.error.S3ErrorException;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.http.HttpClient;
@@ -48,7 +48,7 @@ final class EventSender implements BackgroundTask.Work {
     private final EventQueue queue;
     private final EventRecordWriter records;
     private final Webhooks webhooks;
-    private final LeasedWork<ObjectEvent> work;
+    private final LeasedQueueConsumer<ObjectEvent> work;
     private final HttpClient http;
     private final MeterRegistry meters;
     /** Webhooks that do not respond must not occupy all slots. */
@@ -62,7 +62,8 @@ final class EventSender implements BackgroundTask.Work {
         this.webhooks = webhooks;
         this.http = http;
         this.meters = meters;
-        this.work = new LeasedWork<>("events", CONCURRENCY, limit -> queue.lease(limit, LEASE, WAIT), this::send);
+        this.work =
+                new LeasedQueueConsumer<>("events", CONCURRENCY, limit -> queue.lease(limit, LEASE, WAIT), this::send);
     }
 
     @Override

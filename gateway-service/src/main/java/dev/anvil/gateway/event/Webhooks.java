@@ -2,7 +2,7 @@ package dev.anvil.gateway.event;
 
 import dev.anvil.gateway.event.EventSettings.Webhook;
 import dev.anvil.gateway.setting.SettingType;
-import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public final class Webhooks {
     private final List<Webhook> ofVariables;
     private final Supplier<List<Webhook>> stored;
 
-    public Webhooks(List<Webhook> ofVariables, StoredSettings settings) {
+    public Webhooks(List<Webhook> ofVariables, StoredSettingCache settings) {
         this.ofVariables = List.copyOf(ofVariables);
         this.stored = settings.of(TYPE);
     }

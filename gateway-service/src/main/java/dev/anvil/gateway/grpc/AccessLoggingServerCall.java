@@ -1,10 +1,10 @@
 package dev.anvil.gateway.grpc;
 
 import com.google.protobuf.Message;
-import dev.anvil.gateway.accesslog.ByteMeters;
 import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
 import dev.anvil.gateway.accesslog.RecentRequest;
-import dev.anvil.gateway.accesslog.RecentRequests;
+import dev.anvil.gateway.accesslog.RecentRequestRecorder;
+import dev.anvil.gateway.accesslog.TransferredBytesMetrics;
 import dev.anvil.gateway.auth.Denial;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.request.RequestIdContext;
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, RespT> {
     private static final Attributes.Key<AccessLoggingServerCall<?, ?>> KEY = Attributes.Key.create("anvil-logged-call");
 
-    private final ByteMeters traffic;
-    private final RecentRequests recent;
+    private final TransferredBytesMetrics traffic;
+    private final RecentRequestRecorder recent;
     private final Attributes attributes;
     private final String id = Objects.requireNonNullElse(RequestIdContext.current(), GatewayAccessLogEntry.UNKNOWN);
     private final long startNanos = System.nanoTime();
@@ -35,7 +35,8 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
     private volatile @Nullable ApiCaller caller;
     private volatile @Nullable Message firstRequest;
 
-    AccessLoggingServerCall(ServerCall<ReqT, RespT> call, ByteMeters traffic, RecentRequests recent) {
+    AccessLoggingServerCall(
+            ServerCall<ReqT, RespT> call, TransferredBytesMetrics traffic, RecentRequestRecorder recent) {
         super(call);
         this.recent = recent;
         this.traffic = traffic;

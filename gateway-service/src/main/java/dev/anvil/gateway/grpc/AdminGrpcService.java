@@ -18,7 +18,7 @@ import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.catalogue.Tenant;
-import dev.anvil.gateway.iam.AccountAdministration;
+import dev.anvil.gateway.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.peer.TenantProtoConverter;
 import dev.anvil.metadata.v1.App;
 import dev.anvil.metadata.v1.AppWithSecret;
@@ -63,7 +63,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private final OrphanedShardFinder orphanedShardFinder;
     private final NodeStateChanger nodes;
 
-    /** See {@link AccountAdministration#execute}. */
+    /** See {@link AdministratorIamExecutor#execute}. */
     interface IamExecutor {
         String execute(Caller.App administrator, Tenant account, String action, Map<String, String> parameters);
     }
@@ -276,7 +276,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private CallIamResponse callIam(CallIamRequest request) {
         ApiCaller caller = ApiCaller.current();
         caller.requireRole(
-                AccountAdministration.isChange(request.getAction())
+                AdministratorIamExecutor.isChange(request.getAction())
                         ? AdminRole.SUPER_ADMIN
                         : AdminRole.READ_ONLY_VIEWER);
         Tenant account = TenantProtoConverter.tenant(backends.tenant(request.getTenant()));

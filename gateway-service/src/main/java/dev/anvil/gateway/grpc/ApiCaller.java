@@ -5,7 +5,7 @@ import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.Denial;
-import dev.anvil.gateway.auth.HistoryAccess;
+import dev.anvil.gateway.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.catalogue.Credential;
@@ -90,12 +90,12 @@ record ApiCaller(
         return allows(authorizer, RequiredPermission.of(action), resource, conditionKeys);
     }
 
-    boolean allows(Authorizer authorizer, List<HistoryAccess> needed) {
+    boolean allows(Authorizer authorizer, List<RequiredHistoryPermission> needed) {
         return needed.stream().allMatch(access -> allows(authorizer, access));
     }
 
-    void require(Authorizer authorizer, List<HistoryAccess> needed) {
-        for (HistoryAccess access : needed) {
+    void require(Authorizer authorizer, List<RequiredHistoryPermission> needed) {
+        for (RequiredHistoryPermission access : needed) {
             if (!allows(authorizer, access)) {
                 throw denied(
                         access.denial(),
@@ -108,7 +108,7 @@ record ApiCaller(
         }
     }
 
-    private boolean allows(Authorizer authorizer, HistoryAccess access) {
+    private boolean allows(Authorizer authorizer, RequiredHistoryPermission access) {
         return allows(authorizer, access.permission(), access.resource(), access.conditionKeys(conditionKeys));
     }
 

@@ -4,14 +4,14 @@ import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.gateway.admission.GrpcCallSizeLimits;
 import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
-import dev.anvil.gateway.iam.AccountAdministration;
+import dev.anvil.gateway.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
 import dev.anvil.gateway.quota.QuotaGuard;
 import dev.anvil.gateway.replication.TargetBucketPreparer;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.object.ObjectLookup;
 import dev.anvil.gateway.setting.SettingType;
-import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.membership.MembershipLink;
@@ -71,12 +71,12 @@ class ApiConfiguration {
             StorageNodeClients storageNodes,
             CatalogueChangeListeners changes,
             PolicyExplainer policies,
-            AccountAdministration accounts,
+            AdministratorIamExecutor accounts,
             TenantIamClient actions,
             IdentityImporter importer,
             ProviderDiagnostics diagnostics,
             List<SettingType<?>> settingTypes,
-            StoredSettings storedSettings,
+            StoredSettingCache storedSettings,
             TargetBucketPreparer targetBuckets) {
 
         return new AdminGrpcService(

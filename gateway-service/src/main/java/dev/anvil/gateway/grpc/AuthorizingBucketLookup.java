@@ -5,11 +5,11 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.Authorizer;
-import dev.anvil.gateway.auth.HistoryAccess;
+import dev.anvil.gateway.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.cache.BucketLookup;
-import dev.anvil.gateway.s3.PastBucket;
+import dev.anvil.gateway.s3.PointInTimeBucket;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
@@ -72,7 +72,7 @@ final class AuthorizingBucketLookup {
                 ? findToRead(
                         caller,
                         bucketName,
-                        present -> HistoryAccess.toReadPast(present, new Resource.OfObject(present, key)))
+                        present -> RequiredHistoryPermission.toReadPast(present, new Resource.OfObject(present, key)))
                 : find(bucketName);
         caller.require(authorizer, requirement, new Resource.OfObject(bucket, key));
         requireLocalRegion(bucket);
@@ -87,14 +87,16 @@ final class AuthorizingBucketLookup {
     }
 
     Bucket authorizePrefix(ApiCaller caller, AppPolicyAction action, String bucketName, String prefix) {
-        Bucket bucket = findToRead(caller, bucketName, present -> HistoryAccess.toListPast(present, prefix));
+        Bucket bucket =
+                findToRead(caller, bucketName, present -> RequiredHistoryPermission.toListPast(present, prefix));
         caller.require(authorizer, action, new Resource.OfPrefix(bucket, prefix));
         requireLocalRegion(bucket);
         return bucket;
     }
 
     Bucket authorizeVersions(ApiCaller caller, String bucketName, String prefix) {
-        Bucket bucket = findToRead(caller, bucketName, present -> HistoryAccess.toListPast(present, prefix));
+        Bucket bucket =
+                findToRead(caller, bucketName, present -> RequiredHistoryPermission.toListPast(present, prefix));
         caller.require(
                 authorizer,
                 RequiredPermission.of(AppPolicyAction.OBJECT_LIST, "s3:ListBucketVersions"),
@@ -141,8 +143,10 @@ final class AuthorizingBucketLookup {
     }
 
     /** Also finds a bucket as it was at a point in time, which needs further permissions. */
-    private Bucket findToRead(ApiCaller caller, String name, Function<Bucket, List<HistoryAccess>> forThePast) {
-        PastBucket past = PastBucket.of(read(name, BucketName::new)).orElse(null);
+    private Bucket findToRead(
+            ApiCaller caller, String name, Function<Bucket, List<RequiredHistoryPermission>> forThePast) {
+        PointInTimeBucket past =
+                PointInTimeBucket.of(read(name, BucketName::new)).orElse(null);
         if (past == null) {
             return find(name);
         }

@@ -4,7 +4,7 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.gateway.admission.AppRateLimiter;
-import dev.anvil.gateway.admission.OpenGrpcCalls;
+import dev.anvil.gateway.admission.GrpcCallMemoryLimiter;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.cache.CredentialDirectory;
 import dev.anvil.gateway.catalogue.Credential;
@@ -71,7 +71,7 @@ final class BearerInterceptor implements ServerInterceptor {
         try {
             ApiCaller caller = authenticate(
                     headers.get(AUTHORIZATION), CallConditionKeys.of(call, headers, clients, clock.instant()));
-            if (!OpenGrpcCalls.tokenVerified()) {
+            if (!GrpcCallMemoryLimiter.tokenVerified()) {
                 throw slowDown("too many open calls: try again later");
             }
             AccessLoggingServerCall.setCaller(call, caller);

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.grpc;
 
-import dev.anvil.gateway.accesslog.ByteMeters;
-import dev.anvil.gateway.accesslog.RecentRequests;
+import dev.anvil.gateway.accesslog.RecentRequestRecorder;
+import dev.anvil.gateway.accesslog.TransferredBytesMetrics;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -21,12 +21,12 @@ import org.springframework.stereotype.Component;
 @GlobalServerInterceptor
 @Order(9)
 final class GrpcAccessLog implements ServerInterceptor {
-    private final ByteMeters traffic;
-    private final RecentRequests recent;
+    private final TransferredBytesMetrics traffic;
+    private final RecentRequestRecorder recent;
 
-    GrpcAccessLog(MeterRegistry meters, RecentRequests recent) {
+    GrpcAccessLog(MeterRegistry meters, RecentRequestRecorder recent) {
         this.recent = recent;
-        this.traffic = new ByteMeters(meters, "anvil.grpc.received", "anvil.grpc.sent");
+        this.traffic = new TransferredBytesMetrics(meters, "anvil.grpc.received", "anvil.grpc.sent");
     }
 
     @Override

@@ -6,13 +6,13 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.ConnectionConditionKeys;
-import dev.anvil.gateway.s3.FailureTranslation;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.ServiceFailureToS3ErrorConverter;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.model.BucketName;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -64,7 +64,7 @@ final class HistoryHttpApi implements S3OperationProvider {
             throw invalid(name + " must be sent to the path " + (bucket == null ? "of a bucket." : "/."));
         }
         Message request = parse(method, context.body().readFully(MAX_REQUEST_BYTES), bucket);
-        UnreadHeaderCheck.require(context.headers());
+        UnsupportedHeaderCheck.require(context.headers());
         try {
             return S3Response.ok()
                     .header("Content-Type", "application/json")
@@ -106,7 +106,7 @@ final class HistoryHttpApi implements S3OperationProvider {
 
     /** Keeps the messages of refusals, which S3 replaces with those of AWS. */
     private static S3ErrorException translate(ServiceFailure failure) {
-        S3ErrorException error = FailureTranslation.translate(failure);
+        S3ErrorException error = ServiceFailureToS3ErrorConverter.translate(failure);
         return switch (failure.kind()) {
             case UNAVAILABLE, UNAUTHENTICATED, LOST, INTERNAL -> error;
             case NOT_FOUND ->

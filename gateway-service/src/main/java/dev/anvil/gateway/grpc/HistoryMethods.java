@@ -57,7 +57,7 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.BucketAccessControl;
-import dev.anvil.gateway.auth.HistoryAccess;
+import dev.anvil.gateway.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
@@ -178,15 +178,18 @@ final class HistoryMethods {
 
     private History putHistorySettings(ApiCaller caller, PutHistorySettingsRequest request) {
         Bucket bucket = buckets.findOwn(caller, request.getBucket());
-        require(caller, HistoryAccess.of(BUCKET_MANAGE_HISTORY, new Resource.OfBucket(bucket)));
+        require(caller, RequiredHistoryPermission.of(BUCKET_MANAGE_HISTORY, new Resource.OfBucket(bucket)));
         if (request.getSchedules().getSchedulesList().stream().anyMatch(SnapshotSchedule::getLocked)) {
-            require(caller, HistoryAccess.of(HistoryAccess.LOCK_SNAPSHOT, new Resource.OfBucket(bucket)));
+            require(
+                    caller,
+                    RequiredHistoryPermission.of(
+                            RequiredHistoryPermission.LOCK_SNAPSHOT, new Resource.OfBucket(bucket)));
         }
         if (request.hasDefaultRetention()
                 || (request.hasRetention()
                         && request.getRetention().getSeconds()
                                 < historyOf(caller, bucket).getRetention().getSeconds())) {
-            require(caller, HistoryAccess.toDestroy(allKeys(bucket)));
+            require(caller, RequiredHistoryPermission.toDestroy(allKeys(bucket)));
         }
         return visiblePart(caller, bucket, forward(caller, stub -> stub.putHistorySettings(request)));
     }
@@ -204,7 +207,7 @@ final class HistoryMethods {
             require(caller, selection.toBringBack(source, target));
             if (inPlace) {
                 requireFormerAcls(caller, target, selection);
-                require(caller, HistoryAccess.of(OBJECT_DELETE, selection.in(target)));
+                require(caller, RequiredHistoryPermission.of(OBJECT_DELETE, selection.in(target)));
             } else {
                 requireObjectsOfOtherTenants(caller, source);
             }
@@ -239,11 +242,11 @@ final class HistoryMethods {
                 caller, request.getTargetBucket().isEmpty() ? baseOf(caller, branch) : request.getTargetBucket());
         require(caller, toList(target, "", false));
         if (!request.getOptions().getDryRun()) {
-            require(caller, HistoryAccess.of(BUCKET_MERGE, new Resource.OfBucket(target)));
-            require(caller, HistoryAccess.toRead(allKeys(branch)));
+            require(caller, RequiredHistoryPermission.of(BUCKET_MERGE, new Resource.OfBucket(target)));
+            require(caller, RequiredHistoryPermission.toRead(allKeys(branch)));
             requireObjectsOfOtherTenants(caller, branch);
-            require(caller, HistoryAccess.toWrite(allKeys(target)));
-            require(caller, HistoryAccess.of(OBJECT_DELETE, allKeys(target)));
+            require(caller, RequiredHistoryPermission.toWrite(allKeys(target)));
+            require(caller, RequiredHistoryPermission.of(OBJECT_DELETE, allKeys(target)));
         }
         return forward(
                 caller,
@@ -266,7 +269,7 @@ final class HistoryMethods {
         Bucket bucket = buckets.findOwn(caller, request.getBucket());
         if (!caller.allows(authorizer, BUCKET_MERGE, new Resource.OfBucket(bucket))
                 && !caller.allows(authorizer, OBJECT_RESTORE, new Resource.OfSomeKey(bucket))) {
-            require(caller, HistoryAccess.toDescribe(bucket));
+            require(caller, RequiredHistoryPermission.toDescribe(bucket));
         }
         BucketChange change = forward(caller, stub -> stub.getChange(request));
         return caller.allows(authorizer, toList(bucket, change.getPrefix(), false))
@@ -290,23 +293,25 @@ final class HistoryMethods {
 
     private PurgeObjectResponse purgeObject(ApiCaller caller, PurgeObjectRequest request) {
         Bucket bucket = buckets.findOwn(caller, request.getBucket());
-        require(caller, HistoryAccess.of(BUCKET_PURGE, new Resource.OfBucket(bucket)));
-        require(caller, HistoryAccess.toDestroy(new Selection(request.getKey(), true).in(bucket)));
+        require(caller, RequiredHistoryPermission.of(BUCKET_PURGE, new Resource.OfBucket(bucket)));
+        require(caller, RequiredHistoryPermission.toDestroy(new Selection(request.getKey(), true).in(bucket)));
         return forward(caller, stub -> stub.purgeObject(request));
     }
 
     private Snapshot createSnapshot(ApiCaller caller, CreateSnapshotRequest request) {
         Resource bucket = new Resource.OfBucket(buckets.findOwn(caller, request.getBucket()));
-        require(caller, HistoryAccess.of(BUCKET_SNAPSHOT, bucket));
+        require(caller, RequiredHistoryPermission.of(BUCKET_SNAPSHOT, bucket));
         if (request.hasLockedUntil()) {
-            require(caller, HistoryAccess.of(HistoryAccess.LOCK_SNAPSHOT, bucket));
+            require(caller, RequiredHistoryPermission.of(RequiredHistoryPermission.LOCK_SNAPSHOT, bucket));
         }
         return forward(caller, stub -> stub.createSnapshot(request));
     }
 
     private Snapshot lockSnapshot(ApiCaller caller, LockSnapshotRequest request) {
         Bucket bucket = buckets.findOwn(caller, request.getBucket());
-        require(caller, HistoryAccess.of(HistoryAccess.LOCK_SNAPSHOT, new Resource.OfBucket(bucket)));
+        require(
+                caller,
+                RequiredHistoryPermission.of(RequiredHistoryPermission.LOCK_SNAPSHOT, new Resource.OfBucket(bucket)));
         return forward(caller, stub -> stub.lockSnapshot(request));
     }
 
@@ -317,8 +322,10 @@ final class HistoryMethods {
 
     private DeleteSnapshotResponse deleteSnapshot(ApiCaller caller, DeleteSnapshotRequest request) {
         Bucket bucket = buckets.findOwn(caller, request.getBucket());
-        require(caller, HistoryAccess.of(HistoryAccess.DELETE_SNAPSHOT, new Resource.OfBucket(bucket)));
-        require(caller, HistoryAccess.toDestroy(allKeys(bucket)));
+        require(
+                caller,
+                RequiredHistoryPermission.of(RequiredHistoryPermission.DELETE_SNAPSHOT, new Resource.OfBucket(bucket)));
+        require(caller, RequiredHistoryPermission.toDestroy(allKeys(bucket)));
         return forward(caller, stub -> stub.deleteSnapshot(request));
     }
 
@@ -327,11 +334,11 @@ final class HistoryMethods {
         Bucket base = buckets.findOwn(caller, request.getBucket());
         BucketName name = read(request.getBranch(), BucketName::new);
         boolean past = !request.getAt().isEmpty();
-        require(caller, HistoryAccess.of(BUCKET_BRANCH, new Resource.OfBucket(base)));
-        require(caller, HistoryAccess.of(BUCKET_CREATE, new Resource.NewBucket(name)));
+        require(caller, RequiredHistoryPermission.of(BUCKET_BRANCH, new Resource.OfBucket(base)));
+        require(caller, RequiredHistoryPermission.of(BUCKET_CREATE, new Resource.NewBucket(name)));
         require(caller, toList(base, "", past));
-        require(caller, HistoryAccess.toRead(allKeys(base)));
-        require(caller, past ? HistoryAccess.toReadPast(base, allKeys(base)) : List.of());
+        require(caller, RequiredHistoryPermission.toRead(allKeys(base)));
+        require(caller, past ? RequiredHistoryPermission.toReadPast(base, allKeys(base)) : List.of());
         requireObjectsOfOtherTenants(caller, base);
         if (request.getCredentials()) {
             if (!request.hasExpiresAfter()) {
@@ -367,14 +374,16 @@ final class HistoryMethods {
 
     private DeleteBranchResponse deleteBranch(ApiCaller caller, DeleteBranchRequest request) {
         Bucket branch = buckets.findOwn(caller, request.getBucket());
-        require(caller, HistoryAccess.of(BUCKET_DELETE, new Resource.OfBucket(branch)));
-        require(caller, HistoryAccess.toDestroy(allKeys(branch)));
-        require(caller, HistoryAccess.of(HistoryAccess.DELETE_BRANCH, new Resource.OfBucket(branch)));
+        require(caller, RequiredHistoryPermission.of(BUCKET_DELETE, new Resource.OfBucket(branch)));
+        require(caller, RequiredHistoryPermission.toDestroy(allKeys(branch)));
+        require(
+                caller,
+                RequiredHistoryPermission.of(RequiredHistoryPermission.DELETE_BRANCH, new Resource.OfBucket(branch)));
         return changeBucket(caller, branch.name(), stub -> stub.deleteBranch(request));
     }
 
     private ListDeletedBucketsResponse listDeletedBuckets(ApiCaller caller, ListDeletedBucketsRequest request) {
-        require(caller, HistoryAccess.of(BUCKET_LIST, new Resource.Account()));
+        require(caller, RequiredHistoryPermission.of(BUCKET_LIST, new Resource.Account()));
         return ListDeletedBucketsResponse.newBuilder()
                 .addAllBuckets(forward(caller, stub -> stub.listDeletedBuckets(request)).getBucketsList().stream()
                         .filter(bucket -> caller.allows(
@@ -385,8 +394,10 @@ final class HistoryMethods {
 
     private History undeleteBucket(ApiCaller caller, UndeleteBucketRequest request) {
         BucketName name = read(request.getBucket(), BucketName::new);
-        require(caller, HistoryAccess.of(HistoryAccess.UNDELETE_BUCKET, new Resource.NewBucket(name)));
-        require(caller, HistoryAccess.of(BUCKET_CREATE, new Resource.NewBucket(name)));
+        require(
+                caller,
+                RequiredHistoryPermission.of(RequiredHistoryPermission.UNDELETE_BUCKET, new Resource.NewBucket(name)));
+        require(caller, RequiredHistoryPermission.of(BUCKET_CREATE, new Resource.NewBucket(name)));
         History history = changeBucket(caller, name, stub -> stub.undeleteBucket(request));
         return visiblePart(caller, buckets.findOwn(caller, name.value()), history);
     }
@@ -405,23 +416,25 @@ final class HistoryMethods {
                     : new Resource.OfAllKeys(bucket, prefix);
         }
 
-        List<HistoryAccess> toCompare(Bucket bucket) {
+        List<RequiredHistoryPermission> toCompare(Bucket bucket) {
             return singleKey ? toReadPast(bucket) : toList(bucket, prefix, true);
         }
 
-        List<HistoryAccess> toBringBack(Bucket source, Bucket target) {
-            List<HistoryAccess> needed = new ArrayList<>(HistoryAccess.of(OBJECT_RESTORE, in(target)));
+        List<RequiredHistoryPermission> toBringBack(Bucket source, Bucket target) {
+            List<RequiredHistoryPermission> needed =
+                    new ArrayList<>(RequiredHistoryPermission.of(OBJECT_RESTORE, in(target)));
             needed.addAll(toReadPast(source));
-            needed.addAll(HistoryAccess.toWrite(in(target)));
+            needed.addAll(RequiredHistoryPermission.toWrite(in(target)));
             if (!singleKey && !source.name().equals(target.name())) {
                 needed.addAll(toList(source, prefix, true));
             }
             return needed;
         }
 
-        private List<HistoryAccess> toReadPast(Bucket bucket) {
-            List<HistoryAccess> needed = new ArrayList<>(HistoryAccess.toReadPast(bucket, in(bucket)));
-            needed.addAll(HistoryAccess.toRead(in(bucket)));
+        private List<RequiredHistoryPermission> toReadPast(Bucket bucket) {
+            List<RequiredHistoryPermission> needed =
+                    new ArrayList<>(RequiredHistoryPermission.toReadPast(bucket, in(bucket)));
+            needed.addAll(RequiredHistoryPermission.toRead(in(bucket)));
             return needed;
         }
     }
@@ -430,25 +443,25 @@ final class HistoryMethods {
         return new Resource.OfAllKeys(bucket, "");
     }
 
-    private static List<HistoryAccess> toList(Bucket bucket, String prefix, boolean past) {
-        List<HistoryAccess> needed =
-                new ArrayList<>(HistoryAccess.of(OBJECT_LIST, new Resource.OfPrefix(bucket, prefix)));
+    private static List<RequiredHistoryPermission> toList(Bucket bucket, String prefix, boolean past) {
+        List<RequiredHistoryPermission> needed =
+                new ArrayList<>(RequiredHistoryPermission.of(OBJECT_LIST, new Resource.OfPrefix(bucket, prefix)));
         if (past) {
-            needed.addAll(HistoryAccess.toListPast(bucket, prefix));
+            needed.addAll(RequiredHistoryPermission.toListPast(bucket, prefix));
         }
         return needed;
     }
 
     private Bucket describe(ApiCaller caller, String name) {
         Bucket bucket = buckets.findOwn(caller, name);
-        require(caller, HistoryAccess.toDescribe(bucket));
+        require(caller, RequiredHistoryPermission.toDescribe(bucket));
         return bucket;
     }
 
     /** Objects return to their bucket with the access control lists of then, which may make them public again. */
     private void requireFormerAcls(ApiCaller caller, Bucket bucket, Selection selection) {
         if (!authorizer.accessControlOf(bucket).ignoresAcls()) {
-            require(caller, HistoryAccess.of(SET_ACL, selection.in(bucket)));
+            require(caller, RequiredHistoryPermission.of(SET_ACL, selection.in(bucket)));
         }
     }
 
@@ -457,7 +470,7 @@ final class HistoryMethods {
         BucketAccessControl control = authorizer.accessControlOf(source);
         if (!control.ignoresAcls()
                 && (!control.acl().isPrivate() || control.policy().mayAllow("s3:PutObject"))) {
-            require(caller, HistoryAccess.of(DISABLE_ACLS, new Resource.OfBucket(source)));
+            require(caller, RequiredHistoryPermission.of(DISABLE_ACLS, new Resource.OfBucket(source)));
         }
     }
 
@@ -497,7 +510,7 @@ final class HistoryMethods {
                         .build()));
     }
 
-    private void require(ApiCaller caller, List<HistoryAccess> needed) {
+    private void require(ApiCaller caller, List<RequiredHistoryPermission> needed) {
         caller.require(authorizer, needed);
     }
 

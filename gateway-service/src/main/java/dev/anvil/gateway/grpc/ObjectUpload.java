@@ -8,7 +8,7 @@ import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.catalogue.bucket.Bucket;
@@ -91,7 +91,7 @@ final class ObjectUpload {
         ObjectAttributes attributes = attributes(metadata.getContentType(), metadata.getUserMetadataMap())
                 .with(settings.protection());
         quota.require(target.bucket(), 1, length);
-        StoredContent content;
+        UncommittedContent content;
         try (BodyStream body = DigestingBodyStreamFactory.open(chunks, CHECKSUMS, blocks)) {
             content = writer.write(body, settings.dataKey().orElse(null)).toStoredContent(CHECKSUMS);
         }
@@ -125,7 +125,7 @@ final class ObjectUpload {
         Upload upload =
                 retry.call(target.bucket(), bucket -> uploads.lookUp(new UploadRef(bucket.id(), target.key(), id)));
         NewObjectDataKey dataKey = defaults.dataKeyOf(upload).orElse(null);
-        StoredContent content;
+        UncommittedContent content;
         try (BodyStream body = DigestingBodyStreamFactory.open(chunks, CHECKSUMS, blocks)) {
             content = writer.write(body, dataKey).toStoredContent(CHECKSUMS);
         }

@@ -2,7 +2,7 @@ package dev.anvil.gateway.grpc;
 
 import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSetting;
-import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.metadata.v1.DeleteSettingRequest;
 import dev.anvil.metadata.v1.DeleteSettingResponse;
 import dev.anvil.metadata.v1.ListSettingsRequest;
@@ -25,9 +25,9 @@ final class SettingAdministration {
     private static final Pattern ORIGIN = Pattern.compile("^(\\w+://)(?:[^/?#]*@)?([^/?#]*).*");
 
     private final List<SettingType<?>> types;
-    private final StoredSettings settings;
+    private final StoredSettingCache settings;
 
-    SettingAdministration(List<SettingType<?>> types, StoredSettings settings) {
+    SettingAdministration(List<SettingType<?>> types, StoredSettingCache settings) {
         this.types = List.copyOf(types);
         this.settings = settings;
     }

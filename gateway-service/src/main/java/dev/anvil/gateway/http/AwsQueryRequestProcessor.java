@@ -27,14 +27,14 @@ final class AwsQueryRequestProcessor {
 
     private final List<AwsQueryApi> apis;
     private final SignedBodyReader bodies;
-    private final BucketAddressing addressing;
+    private final RequestTargetResolver addressing;
     private final InstantSource clock;
     private final BooleanSupplier stopping;
 
     AwsQueryRequestProcessor(
             List<AwsQueryApi> apis,
             SignedBodyReader bodies,
-            BucketAddressing addressing,
+            RequestTargetResolver addressing,
             InstantSource clock,
             BooleanSupplier stopping) {
         this.apis = List.copyOf(apis);
@@ -80,7 +80,7 @@ final class AwsQueryRequestProcessor {
         } catch (AwsQueryException e) {
             return errorResponse(e, namespace, state);
         } catch (RuntimeException e) {
-            S3ErrorException error = ExceptionMapping.toS3(e, state.id(), stopping.getAsBoolean());
+            S3ErrorException error = ExceptionToS3ErrorConverter.toS3(e, state.id(), stopping.getAsBoolean());
             return errorResponse(AwsQueryException.of(error), namespace, state);
         }
     }

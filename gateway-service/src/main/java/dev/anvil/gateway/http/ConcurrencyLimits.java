@@ -9,7 +9,7 @@ import dev.anvil.runtime.memory.MemoryBudget;
  *
  * @param requests the maximum number of requests, see {@link dev.anvil.gateway.admission.RequestAdmission}
  * @param connections the maximum number of open connections, see
- *     {@link dev.anvil.runtime.http.FairHttp11Protocol}
+ *     {@link dev.anvil.runtime.http.ConnectionEvictingHttp11Protocol}
  */
 record ConcurrencyLimits(int requests, int connections) {
     /**

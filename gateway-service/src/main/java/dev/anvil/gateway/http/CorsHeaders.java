@@ -1,7 +1,7 @@
 package dev.anvil.gateway.http;
 
 import dev.anvil.gateway.cache.BucketLookup;
-import dev.anvil.gateway.s3.PastBucket;
+import dev.anvil.gateway.s3.PointInTimeBucket;
 import dev.anvil.gateway.s3.S3Response.Header;
 import dev.anvil.gateway.s3.cors.CorsPolicy;
 import dev.anvil.model.BucketName;
@@ -19,7 +19,7 @@ final class CorsHeaders {
         if (!incoming.headers().contains("origin") || !BucketName.isValid(bucketName)) {
             return List.of();
         }
-        return buckets.find(PastBucket.presentName(new BucketName(bucketName)))
+        return buckets.find(PointInTimeBucket.presentName(new BucketName(bucketName)))
                 .map(bucket -> CorsPolicy.headersFor(bucket, incoming.method(), incoming.headers()))
                 .orElse(List.of());
     }

@@ -32,9 +32,9 @@ final class GatewayServlet extends HttpServlet {
     private final transient AwsQueryRequestProcessor queryProcessor;
     private final transient MinioAdminRequestProcessor minioAdminProcessor;
     private final transient WebsiteRequestProcessor websiteProcessor;
-    private final transient HealthPage healthPage;
+    private final transient HealthCheckHandler healthPage;
     private final transient RequestIds ids;
-    private final transient RequestRecorder recorder;
+    private final transient AccessLogAndMetricsRecorder recorder;
     private final transient ClientAddressResolver clients;
     private final transient BooleanSupplier stopping;
     private final transient RequestAdmission admission;
@@ -44,9 +44,9 @@ final class GatewayServlet extends HttpServlet {
             AwsQueryRequestProcessor queryProcessor,
             MinioAdminRequestProcessor minioAdminProcessor,
             WebsiteRequestProcessor websiteProcessor,
-            HealthPage healthPage,
+            HealthCheckHandler healthPage,
             RequestIds ids,
-            RequestRecorder recorder,
+            AccessLogAndMetricsRecorder recorder,
             ClientAddressResolver clients,
             BooleanSupplier stopping,
             RequestAdmission admission) {
@@ -94,7 +94,7 @@ final class GatewayServlet extends HttpServlet {
         try {
             IncomingRequest incoming =
                     IncomingRequest.of(request, clients.schemeOf(request), state.client(), s3Processor.region());
-            HttpRequestBody.Source body = () -> new MinRateInput(request.getInputStream(), state.transfer());
+            HttpRequestBody.Source body = () -> new MinRateInputStream(request.getInputStream(), state.transfer());
             S3Response s3Response;
             if (websiteProcessor.accepts(incoming)) {
                 s3Response = websiteProcessor.process(incoming, state, body);
@@ -115,7 +115,7 @@ final class GatewayServlet extends HttpServlet {
             }
             writer.write(s3Response, state.responseHeaders());
         } catch (IOException | RuntimeException e) {
-            S3ErrorException error = ExceptionMapping.toS3(e, state.id(), stopping.getAsBoolean());
+            S3ErrorException error = ExceptionToS3ErrorConverter.toS3(e, state.id(), stopping.getAsBoolean());
             state.setError(error.code().code(), error);
             if (state.transfer().isEvicted()) {
                 TomcatInternalsValve.allowResponseAfterFailedRead(request);

@@ -6,7 +6,7 @@ import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.BlockPool;
-import dev.anvil.gateway.region.ForwardLimit;
+import dev.anvil.gateway.region.ForwardedRequestLimit;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
@@ -78,8 +78,8 @@ class HttpConfiguration {
     }
 
     @Bean
-    ForwardLimit forwardLimit(ConcurrencyLimits limits) {
-        return ForwardLimit.ofAll(limits.requests());
+    ForwardedRequestLimit forwardLimit(ConcurrencyLimits limits) {
+        return ForwardedRequestLimit.ofAll(limits.requests());
     }
 
     @Bean
@@ -155,8 +155,8 @@ class HttpConfiguration {
     }
 
     @Bean
-    BucketAddressing bucketAddressing(HttpSettings settings) {
-        return new BucketAddressing(settings.s3Domain());
+    RequestTargetResolver bucketAddressing(HttpSettings settings) {
+        return new RequestTargetResolver(settings.s3Domain());
     }
 
     @Bean

@@ -34,7 +34,7 @@ final class HttpRequestState implements AutoCloseable {
     private @Nullable String errorCode;
     private String errorMessage = "";
     private @Nullable Denial denial;
-    private BucketAddressing.@Nullable BucketAndKey target;
+    private RequestTargetResolver.@Nullable BucketAndKey target;
     private List<Header> responseHeaders = List.of();
     private boolean healthCheck;
     private boolean clientDisconnected;
@@ -107,7 +107,7 @@ final class HttpRequestState implements AutoCloseable {
     }
 
     /** @param target the names that the client has sent, before they are validated */
-    void setTarget(BucketAddressing.BucketAndKey target) {
+    void setTarget(RequestTargetResolver.BucketAndKey target) {
         this.target = target;
     }
 

@@ -66,7 +66,7 @@ final class MinioAdminRequestProcessor {
             return errorResponse(e, incoming, state);
         } catch (RuntimeException e) {
             return errorResponse(
-                    MinioAdminException.of(ExceptionMapping.toS3(e, state.id(), stopping.getAsBoolean())),
+                    MinioAdminException.of(ExceptionToS3ErrorConverter.toS3(e, state.id(), stopping.getAsBoolean())),
                     incoming,
                     state);
         }

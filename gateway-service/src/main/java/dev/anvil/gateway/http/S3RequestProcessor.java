@@ -11,7 +11,7 @@ import dev.anvil.gateway.region.ForwardSignature;
 import dev.anvil.gateway.region.ForwardedOrigin;
 import dev.anvil.gateway.s3.Dispatcher;
 import dev.anvil.gateway.s3.OperationRouter;
-import dev.anvil.gateway.s3.PastBucket;
+import dev.anvil.gateway.s3.PointInTimeBucket;
 import dev.anvil.gateway.s3.RequestTarget;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3RequestContext;
@@ -41,7 +41,7 @@ final class S3RequestProcessor {
     private final Dispatcher dispatcher;
     private final RequestAdmission admission;
     private final AppRateLimiter rateLimiter;
-    private final BucketAddressing addressing;
+    private final RequestTargetResolver addressing;
     private final BucketLookup buckets;
     private final CorsHeaders cors;
     private final BlockPool blocks;
@@ -54,7 +54,7 @@ final class S3RequestProcessor {
             Dispatcher dispatcher,
             RequestAdmission admission,
             AppRateLimiter rateLimiter,
-            BucketAddressing addressing,
+            RequestTargetResolver addressing,
             BucketLookup buckets,
             BlockPool blocks,
             InstantSource clock) {
@@ -82,19 +82,19 @@ final class S3RequestProcessor {
                 ? process(received, addressing, state, source)
                 : process(
                         received.withOrigin(forwarded.get()),
-                        new BucketAddressing(forwarded.get().domain()),
+                        new RequestTargetResolver(forwarded.get().domain()),
                         state,
                         source);
     }
 
     private S3Response process(
             IncomingRequest received,
-            BucketAddressing addressing,
+            RequestTargetResolver addressing,
             HttpRequestState state,
             HttpRequestBody.Source source)
             throws IOException {
         IncomingRequest incoming = received;
-        BucketAddressing.BucketAndKey bucketAndKey =
+        RequestTargetResolver.BucketAndKey bucketAndKey =
                 addressing.parse(incoming.origin().host(), incoming.rawPath());
         state.setTarget(bucketAndKey);
         state.setResponseHeaders(cors.of(incoming, bucketAndKey.bucket()));
@@ -147,14 +147,14 @@ final class S3RequestProcessor {
         if (!error.details().containsKey(CredentialScopeCheck.REGION_ELEMENT) || !BucketName.isValid(bucket)) {
             throw error;
         }
-        return buckets.find(PastBucket.presentName(new BucketName(bucket)))
+        return buckets.find(PointInTimeBucket.presentName(new BucketName(bucket)))
                 .map(Bucket::region)
                 .filter(region -> !region.equals(incoming.origin().region()))
                 .orElseThrow(() -> error);
     }
 
     /** Browsers send the preflight request with the presigned URL, whose signature is for another method. */
-    private AuthenticatedRequest<Caller.App> authenticate(IncomingRequest incoming, BucketAddressing addressing) {
+    private AuthenticatedRequest<Caller.App> authenticate(IncomingRequest incoming, RequestTargetResolver addressing) {
         return incoming.method().equals(Method.OPTIONS.name())
                 ? new AuthenticatedRequest<>(null, new PayloadVerification.Unsigned(), incoming.headers(), false)
                 : authenticator.authenticate(

@@ -2,7 +2,7 @@ package dev.anvil.gateway.http;
 
 import dev.anvil.runtime.http.ClientConnectionActivity;
 import dev.anvil.runtime.http.ConnectionActivityValve;
-import dev.anvil.runtime.http.FairHttp11Protocol;
+import dev.anvil.runtime.http.ConnectionEvictingHttp11Protocol;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -29,7 +29,8 @@ final class TomcatInternalsValve extends ConnectionActivityValve {
     }
 
     static ClientConnectionActivity connection(HttpServletRequest request) {
-        return FairHttp11Protocol.connection(coyoteResponse(request).getRequest());
+        return ConnectionEvictingHttp11Protocol.connection(
+                coyoteResponse(request).getRequest());
     }
 
     static void setContentType(HttpServletRequest request, String value) {

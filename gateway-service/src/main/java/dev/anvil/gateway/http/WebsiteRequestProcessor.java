@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class WebsiteRequestProcessor {
-    private final BucketAddressing addressing;
+    private final RequestTargetResolver addressing;
     private final RegionName region;
     private final ForwardSignature forwardSignature;
     private final WebsiteHandler handler;
@@ -50,7 +50,7 @@ final class WebsiteRequestProcessor {
             BlockPool blocks,
             InstantSource clock,
             BooleanSupplier stopping) {
-        this.addressing = new BucketAddressing(settings.websiteDomain());
+        this.addressing = new RequestTargetResolver(settings.websiteDomain());
         this.region = region;
         this.forwardSignature = forwardSignature;
         this.handler = new WebsiteHandler(buckets, dispatcher);
@@ -78,7 +78,8 @@ final class WebsiteRequestProcessor {
                     .orElse(received);
             response = respond(incoming, state, source);
         } catch (RuntimeException e) {
-            response = WebsiteErrorPage.of(ExceptionMapping.toS3(e, state.id(), stopping.getAsBoolean()), state.id());
+            response = WebsiteErrorPage.of(
+                    ExceptionToS3ErrorConverter.toS3(e, state.id(), stopping.getAsBoolean()), state.id());
         }
         response.firstHeader(WebsiteErrorPage.CODE_HEADER).ifPresent(state::setErrorCode);
         return response;

@@ -6,8 +6,8 @@ import dev.anvil.gateway.auth.AuthorizationRequest;
 import dev.anvil.gateway.auth.AuthorizationResult;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.auth.HistoryAccess;
 import dev.anvil.gateway.auth.ObjectLookupState;
+import dev.anvil.gateway.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.cache.BucketLookup;
@@ -45,7 +45,7 @@ public final class PolicySimulator {
         }
         add(RequiredPermission.of(AppPolicyAction.OBJECT_BYPASS_GOVERNANCE));
         add(RequiredPermission.of(AppPolicyAction.OBJECT_REPLICATE));
-        HistoryAccess.ACTIONS.forEach(PolicySimulator::add);
+        RequiredHistoryPermission.ACTIONS.forEach(PolicySimulator::add);
     }
 
     private static void add(RequiredPermission requirement) {

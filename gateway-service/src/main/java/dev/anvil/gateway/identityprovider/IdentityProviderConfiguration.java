@@ -2,7 +2,7 @@ package dev.anvil.gateway.identityprovider;
 
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.anvil.gateway.setting.SettingType;
-import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -47,7 +47,7 @@ class IdentityProviderConfiguration {
     }
 
     @Bean
-    SignInMethods signInMethods(IdentitySettings settings, StoredSettings stored, TrustedAuthorities authorities) {
+    SignInMethods signInMethods(IdentitySettings settings, StoredSettingCache stored, TrustedAuthorities authorities) {
         // A change of the settings does not allow further attempts.
         PasswordAttemptLimit attempts = new PasswordAttemptLimit(Ticker.systemTicker());
         return new SignInMethods(

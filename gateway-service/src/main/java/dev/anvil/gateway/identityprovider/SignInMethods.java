@@ -2,7 +2,7 @@ package dev.anvil.gateway.identityprovider;
 
 import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSetting;
-import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class SignInMethods {
 
     /** @param directories creates a directory without connecting to it */
     SignInMethods(
-            IdentitySettings variables, StoredSettings stored, Function<LdapSettings, LdapDirectory> directories) {
+            IdentitySettings variables, StoredSettingCache stored, Function<LdapSettings, LdapDirectory> directories) {
         this.variables = variables;
         this.directoryOfVariables = directories.apply(variables.ldap());
         this.ldapType = new SettingType<>(

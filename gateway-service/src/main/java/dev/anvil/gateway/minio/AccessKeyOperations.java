@@ -1,6 +1,6 @@
 package dev.anvil.gateway.minio;
 
-import static dev.anvil.gateway.minio.AdminCall.text;
+import static dev.anvil.gateway.minio.MinioAdminCallContext.text;
 
 import dev.anvil.s3.xml.XmlElement;
 import java.time.Instant;
@@ -60,7 +60,7 @@ final class AccessKeyOperations {
             @Nullable String newDescription,
             @Nullable String newExpiration) {}
 
-    static Created add(AdminCall call) {
+    static Created add(MinioAdminCallContext call) {
         NewKey key = call.encryptedBody(NewKey.class);
         Map<String, String> parameters =
                 owner(call, Optional.ofNullable(key.targetUser()).orElse(""));
@@ -83,7 +83,7 @@ final class AccessKeyOperations {
                         .orElse(null)));
     }
 
-    static void change(AdminCall call) {
+    static void change(MinioAdminCallContext call) {
         XmlElement key = find(call);
         KeyChange change = call.encryptedBody(KeyChange.class);
         Map<String, String> parameters = owner(call, text(key, "UserName"));
@@ -129,7 +129,7 @@ final class AccessKeyOperations {
      * are validated, because an error in a policy must not remove the limit.
      */
     private static boolean isBlank(JsonNode policy) {
-        return policy.isObject() && policy.values().stream().allMatch(AdminCall::isEmpty);
+        return policy.isObject() && policy.values().stream().allMatch(MinioAdminCallContext::isEmpty);
     }
 
     private static void putUnlessEmpty(Map<String, String> parameters, String name, @Nullable String value) {
@@ -142,25 +142,25 @@ final class AccessKeyOperations {
      * Returns the parameters that identify a user. Without a name, actions refer to the caller. A root user has no name
      * in IAM.
      */
-    private static Map<String, String> owner(AdminCall call, String user) {
+    private static Map<String, String> owner(MinioAdminCallContext call, String user) {
         return isCaller(call, user) ? new HashMap<>() : new HashMap<>(Map.of("UserName", user));
     }
 
     /** MinIO identifies users by their access keys. */
-    private static boolean isCaller(AdminCall call, String user) {
+    private static boolean isCaller(MinioAdminCallContext call, String user) {
         return user.isEmpty()
                 || user.equalsIgnoreCase(call.caller().name())
                 || user.equals(call.caller().accessKeyId());
     }
 
-    static void remove(AdminCall call) {
+    static void remove(MinioAdminCallContext call) {
         XmlElement key = find(call);
         Map<String, String> parameters = owner(call, text(key, "UserName"));
         parameters.put("AccessKeyId", text(key, "AccessKeyId"));
         call.execute("DeleteAccessKey", parameters);
     }
 
-    static Map<String, Object> info(AdminCall call) {
+    static Map<String, Object> info(MinioAdminCallContext call) {
         XmlElement key = find(call);
         Map<String, Object> info = new HashMap<>();
         info.put("accessKey", text(key, "AccessKeyId"));
@@ -180,7 +180,7 @@ final class AccessKeyOperations {
         return info;
     }
 
-    private static XmlElement find(AdminCall call) {
+    private static XmlElement find(MinioAdminCallContext call) {
         String id = call.required("accessKey");
         return call.list("ListAccountAccessKeys", "AccessKeys", Map.of("AccessKeyId", id)).stream()
                 .filter(key -> isServiceAccount(call, key))
@@ -188,17 +188,17 @@ final class AccessKeyOperations {
                 .orElseThrow(() -> MinioAdminException.noSuchAccessKey(id));
     }
 
-    private static boolean isServiceAccount(AdminCall call, XmlElement key) {
+    private static boolean isServiceAccount(MinioAdminCallContext call, XmlElement key) {
         String id = text(key, "AccessKeyId");
         return !id.equals(text(key, "UserName")) && !id.equals(call.caller().accessKeyId());
     }
 
-    static Map<String, List<KeySummary>> list(AdminCall call) {
+    static Map<String, List<KeySummary>> list(MinioAdminCallContext call) {
         return Map.of("accounts", keys(call, call.optional("user").orElse("")));
     }
 
     /** Lists the keys of the given users, of all users or of the caller. */
-    static Map<String, UserKeys> listByUser(AdminCall call) {
+    static Map<String, UserKeys> listByUser(MinioAdminCallContext call) {
         boolean withKeys = !call.optional("listType").orElse("").equals("users-only");
         Map<String, UserKeys> users = new TreeMap<>();
         if (call.optional("all").orElse("").equals("true")) {
@@ -222,7 +222,7 @@ final class AccessKeyOperations {
         return users;
     }
 
-    private static List<KeySummary> keys(AdminCall call, String user) {
+    private static List<KeySummary> keys(MinioAdminCallContext call, String user) {
         String name = isCaller(call, user) ? call.caller().name() : user;
         return call.list("ListAccountAccessKeys", "AccessKeys", Map.of("UserName", name)).stream()
                 .filter(key -> isServiceAccount(call, key))

@@ -35,7 +35,7 @@ final class MinioAdminOperations implements MinioAdminApi {
             entry("log", "Use `anvil logs`."));
 
     private interface Operation {
-        S3Response execute(AdminCall call);
+        S3Response execute(MinioAdminCallContext call);
     }
 
     private final Map<String, Operation> operations;
@@ -76,12 +76,12 @@ final class MinioAdminOperations implements MinioAdminApi {
                 entry("GET list-access-keys-bulk", encrypted(AccessKeyOperations::listByUser)));
     }
 
-    private static Operation plain(Function<AdminCall, Object> operation) {
+    private static Operation plain(Function<MinioAdminCallContext, Object> operation) {
         return call -> json(JSON.writeValueAsBytes(operation.apply(call)));
     }
 
     /** Responses that may contain secrets, or did in an earlier version of MinIO. */
-    private static Operation encrypted(Function<AdminCall, Object> operation) {
+    private static Operation encrypted(Function<MinioAdminCallContext, Object> operation) {
         return call -> json(call.encrypt(JSON.writeValueAsBytes(operation.apply(call))));
     }
 
@@ -89,14 +89,14 @@ final class MinioAdminOperations implements MinioAdminApi {
         return S3Response.ok().header("Content-Type", "application/json").stream(body.length, out -> out.write(body));
     }
 
-    private static Operation change(Consumer<AdminCall> operation) {
+    private static Operation change(Consumer<MinioAdminCallContext> operation) {
         return call -> {
             operation.accept(call);
             return S3Response.ok();
         };
     }
 
-    private static Operation changeWithStatus204(Consumer<AdminCall> operation) {
+    private static Operation changeWithStatus204(Consumer<MinioAdminCallContext> operation) {
         return call -> {
             operation.accept(call);
             return S3Response.noContent();
@@ -122,7 +122,7 @@ final class MinioAdminOperations implements MinioAdminApi {
             throw MinioAdminException.notImplemented("Anvil does not support the operation '" + request.operation()
                     + "' of MinIO's administration API." + alternative(request.operation()));
         }
-        return operation.execute(new AdminCall(request, iam, cipher));
+        return operation.execute(new MinioAdminCallContext(request, iam, cipher));
     }
 
     private boolean isAdministrator(Caller.App caller) {

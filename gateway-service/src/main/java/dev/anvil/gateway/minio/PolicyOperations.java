@@ -1,6 +1,6 @@
 package dev.anvil.gateway.minio;
 
-import static dev.anvil.gateway.minio.AdminCall.text;
+import static dev.anvil.gateway.minio.MinioAdminCallContext.text;
 
 import dev.anvil.s3.xml.XmlElement;
 import java.net.URLDecoder;
@@ -42,7 +42,7 @@ final class PolicyOperations {
             @Nullable String group) {}
 
     /** Creates a policy, or replaces its document. */
-    static void add(AdminCall call) {
+    static void add(MinioAdminCallContext call) {
         String name = call.required("name");
         // Without white space, which would count towards the maximum size.
         String document = call.body(JsonNode.class).toString();
@@ -60,7 +60,7 @@ final class PolicyOperations {
     }
 
     /** Succeeds for a policy that does not exist, as in MinIO. */
-    static void remove(AdminCall call) {
+    static void remove(MinioAdminCallContext call) {
         XmlElement policy = all(call).get(call.required("name"));
         if (policy == null) {
             return;
@@ -83,7 +83,7 @@ final class PolicyOperations {
         return arn;
     }
 
-    private static void deleteFormerVersions(AdminCall call, String arn) {
+    private static void deleteFormerVersions(MinioAdminCallContext call, String arn) {
         for (XmlElement version : call.list("ListPolicyVersions", "Versions", Map.of("PolicyArn", arn))) {
             if (!text(version, "IsDefaultVersion").equals("true")) {
                 call.execute("DeletePolicyVersion", Map.of("PolicyArn", arn, "VersionId", text(version, "VersionId")));
@@ -91,7 +91,7 @@ final class PolicyOperations {
         }
     }
 
-    static Object info(AdminCall call) {
+    static Object info(MinioAdminCallContext call) {
         XmlElement policy = require(all(call), call.required("name"));
         JsonNode document = document(call, policy);
         // The second version of this operation.
@@ -104,13 +104,13 @@ final class PolicyOperations {
                         .set("Policy", document);
     }
 
-    static Map<String, JsonNode> list(AdminCall call) {
+    static Map<String, JsonNode> list(MinioAdminCallContext call) {
         Map<String, JsonNode> documents = new TreeMap<>();
         all(call).forEach((name, policy) -> documents.put(name, document(call, policy)));
         return documents;
     }
 
-    private static JsonNode document(AdminCall call, XmlElement policy) {
+    private static JsonNode document(MinioAdminCallContext call, XmlElement policy) {
         return call.execute(
                         "GetPolicyVersion",
                         Map.of("PolicyArn", text(policy, "Arn"), "VersionId", text(policy, "DefaultVersionId")))
@@ -125,7 +125,7 @@ final class PolicyOperations {
     }
 
     /** Returns all policies of the account by their names, including the predefined ones. */
-    private static Map<String, XmlElement> all(AdminCall call) {
+    private static Map<String, XmlElement> all(MinioAdminCallContext call) {
         Map<String, XmlElement> policies = new LinkedHashMap<>();
         call.list("ListPolicies", "Policies", Map.of())
                 .forEach(policy -> policies.put(text(policy, "PolicyName"), policy));
@@ -141,23 +141,23 @@ final class PolicyOperations {
     }
 
     /** Returns the names of the policies that are attached to a user or group. */
-    static List<String> attached(AdminCall call, String kind, String name) {
+    static List<String> attached(MinioAdminCallContext call, String kind, String name) {
         return call.list("ListAttached" + kind + "Policies", "AttachedPolicies", Map.of(kind + "Name", name)).stream()
                 .map(policy -> text(policy, "PolicyName"))
                 .toList();
     }
 
-    static Map<String, Object> attach(AdminCall call) {
+    static Map<String, Object> attach(MinioAdminCallContext call) {
         Attachment attachment = call.encryptedBody(Attachment.class);
         return result(call, "policiesAttached", change(call, "Attach", attachment));
     }
 
-    static Map<String, Object> detach(AdminCall call) {
+    static Map<String, Object> detach(MinioAdminCallContext call) {
         Attachment attachment = call.encryptedBody(Attachment.class);
         return result(call, "policiesDetached", change(call, "Detach", attachment));
     }
 
-    private static Map<String, Object> result(AdminCall call, String field, List<String> changed) {
+    private static Map<String, Object> result(MinioAdminCallContext call, String field, List<String> changed) {
         if (changed.isEmpty()) {
             throw new MinioAdminException(
                     400, "XMinioAdminPolicyChangeAlreadyApplied", "The policies are already as requested.");
@@ -166,7 +166,7 @@ final class PolicyOperations {
     }
 
     /** Replaces the policies of a user or group. Older clients use this operation. */
-    static void set(AdminCall call) {
+    static void set(MinioAdminCallContext call) {
         String name = call.required("userOrGroup");
         boolean isGroup = call.optional("isGroup").orElse("").equals("true");
         List<String> wanted = Arrays.stream(
@@ -185,7 +185,7 @@ final class PolicyOperations {
     }
 
     /** Returns the names of the policies that were not attached or detached before. */
-    private static List<String> change(AdminCall call, String action, Attachment attachment) {
+    private static List<String> change(MinioAdminCallContext call, String action, Attachment attachment) {
         boolean isGroup = attachment.group() != null && !attachment.group().isEmpty();
         String name = isGroup ? attachment.group() : attachment.user();
         if (name == null || name.isEmpty() || attachment.policies() == null) {
@@ -207,7 +207,7 @@ final class PolicyOperations {
     }
 
     /** Returns the mappings of the given users, groups and policies, or of all policies. */
-    static Mappings entities(AdminCall call) {
+    static Mappings entities(MinioAdminCallContext call) {
         List<String> users = call.all("user");
         List<String> groups = call.all("group");
         List<String> names = call.all("policy");
@@ -222,7 +222,7 @@ final class PolicyOperations {
                         : List.of());
     }
 
-    private static UserMapping userMapping(AdminCall call, String user) {
+    private static UserMapping userMapping(MinioAdminCallContext call, String user) {
         return new UserMapping(
                 user,
                 attached(call, "User", user),
@@ -231,12 +231,12 @@ final class PolicyOperations {
                         .toList());
     }
 
-    private static GroupMapping groupMapping(AdminCall call, String group) {
+    private static GroupMapping groupMapping(MinioAdminCallContext call, String group) {
         return new GroupMapping(group, attached(call, "Group", group));
     }
 
     /** Returns all policies that are attached to users or groups. */
-    static List<PolicyMapping> mappings(AdminCall call) {
+    static List<PolicyMapping> mappings(MinioAdminCallContext call) {
         List<PolicyMapping> mappings = new ArrayList<>();
         for (XmlElement policy : call.list("ListPolicies", "Policies", Map.of("OnlyAttached", "true"))) {
             Map<String, String> arn = Map.of("PolicyArn", text(policy, "Arn"));

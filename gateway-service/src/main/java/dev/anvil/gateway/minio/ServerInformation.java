@@ -70,7 +70,7 @@ final class ServerInformation {
         this.region = region;
     }
 
-    InstallationInfo describe(AdminCall call) {
+    InstallationInfo describe(MinioAdminCallContext call) {
         List<NodeView> nodes = cluster.get().nodes(NodeRole.STORAGE);
         int driveCount = nodes.stream().mapToInt(node -> node.drives().size()).sum();
         RedundancyScheme scheme = RedundancyScheme.forDrives(Math.max(1, driveCount));

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.minio;
 
-import static dev.anvil.gateway.minio.AdminCall.text;
+import static dev.anvil.gateway.minio.MinioAdminCallContext.text;
 
 import dev.anvil.s3.xml.XmlElement;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class UserOperations {
     record NewUser(@Nullable String secretKey, @Nullable String status) {}
 
     /** Creates a user, or changes the secret and the status of an existing one. */
-    static void add(AdminCall call) {
+    static void add(MinioAdminCallContext call) {
         String name = call.required("accessKey");
         NewUser body = call.encryptedBody(NewUser.class);
         Optional<XmlElement> existing = call.find("GetUser", Map.of("UserName", name));
@@ -60,19 +60,19 @@ final class UserOperations {
         }
     }
 
-    static void remove(AdminCall call) {
+    static void remove(MinioAdminCallContext call) {
         String name = call.required("accessKey");
         requireOther(call, name);
         call.execute("RemoveUser", Map.of("UserName", name));
     }
 
-    static void setStatus(AdminCall call) {
+    static void setStatus(MinioAdminCallContext call) {
         String name = call.required("accessKey");
         requireOther(call, name);
         call.execute("SetUserStatus", Map.of("UserName", name, "Status", iamStatus(call.required("status"))));
     }
 
-    private static void requireOther(AdminCall call, String name) {
+    private static void requireOther(MinioAdminCallContext call, String name) {
         if (name.equalsIgnoreCase(call.caller().name())
                 || name.equals(call.caller().accessKeyId())) {
             throw new MinioAdminException(
@@ -88,7 +88,7 @@ final class UserOperations {
         };
     }
 
-    static UserInfo info(AdminCall call) {
+    static UserInfo info(MinioAdminCallContext call) {
         String name = call.required("accessKey");
         Map<String, String> user = Map.of("UserName", name);
         call.execute("GetUser", user);
@@ -106,7 +106,7 @@ final class UserOperations {
     }
 
     /** The number of requests to the catalogue depends on the number of policies and groups, not of users. */
-    static Map<String, UserInfo> list(AdminCall call) {
+    static Map<String, UserInfo> list(MinioAdminCallContext call) {
         Set<String> enabled = new HashSet<>();
         for (XmlElement key : call.list("ListAccountAccessKeys", "AccessKeys", Map.of())) {
             if (text(key, "Status").equals("Active")) {

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.peer;
 
-import static dev.anvil.model.RequestDurations.LIMITS_MILLIS;
+import static dev.anvil.model.RequestDurationHistogram.LIMITS_MILLIS;
 
 import dev.anvil.metadata.v1.TrafficSample;
 import io.micrometer.core.instrument.Counter;

@@ -23,7 +23,7 @@ class ForwardConfiguration {
 
     @Lazy
     @Bean(destroyMethod = "close")
-    RegionHttpClient regionHttpClient(ForwardLimit limit) {
+    RegionHttpClient regionHttpClient(ForwardedRequestLimit limit) {
         return new RegionHttpClient(limit.requests());
     }
 

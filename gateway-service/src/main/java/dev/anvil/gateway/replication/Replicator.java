@@ -6,7 +6,7 @@ import dev.anvil.catalogue.queue.UnreplicatedVersion;
 import dev.anvil.copier.ReplicatedBucket;
 import dev.anvil.copier.VersionCopier;
 import dev.anvil.model.BucketId;
-import dev.anvil.runtime.background.LeasedWork;
+import dev.anvil.runtime.background.LeasedQueueConsumer;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -69,8 +69,9 @@ final class Replicator {
     }
 
     /** The work of the background task. */
-    LeasedWork<UnreplicatedVersion> work() {
-        return new LeasedWork<>("replication", concurrency, limit -> queue.lease(limit, LEASE, WAIT), this::copyKey);
+    LeasedQueueConsumer<UnreplicatedVersion> work() {
+        return new LeasedQueueConsumer<>(
+                "replication", concurrency, limit -> queue.lease(limit, LEASE, WAIT), this::copyKey);
     }
 
     /** Copies the version, and then further ones of the same key. */
@@ -98,10 +99,10 @@ final class Replicator {
             ReplicatedBucket bucket = buckets.get(ReplicationId.of(version));
             copier.copy(version, bucket, clients.clientOf(bucket.target()));
         } catch (SdkException e) {
-            if (SdkErrors.isTargetUnavailable(e)) {
-                pause(version, SdkErrors.describe(e));
+            if (ReplicationErrorClassifier.isTargetUnavailable(e)) {
+                pause(version, ReplicationErrorClassifier.describe(e));
             } else {
-                fail(version, SdkErrors.describe(e));
+                fail(version, ReplicationErrorClassifier.describe(e));
             }
             return Optional.empty();
         } catch (ServiceFailure | IOException e) {

@@ -57,7 +57,7 @@ public final class TargetBucketPreparer {
                     target.secretKey(),
                     keepsVersionIds(target.endpoint()));
         } catch (SdkException e) {
-            throw ServiceFailure.invalid("cannot use " + target + ": " + SdkErrors.describe(e));
+            throw ServiceFailure.invalid("cannot use " + target + ": " + ReplicationErrorClassifier.describe(e));
         }
     }
 

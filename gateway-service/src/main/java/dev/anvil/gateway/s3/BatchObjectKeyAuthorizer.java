@@ -7,7 +7,7 @@ import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.policy.CachedConditionKeys;
-import dev.anvil.s3.http.TimeSlice;
+import dev.anvil.s3.http.CpuTimeSlicer;
 
 /** Authorizes the keys in the body of a request. The condition keys are evaluated once for all of them. */
 public final class BatchObjectKeyAuthorizer {
@@ -15,7 +15,7 @@ public final class BatchObjectKeyAuthorizer {
     private final S3Request.OfBucket request;
     private final CachedConditionKeys conditionKeys;
     /** Comparing a thousand keys with all patterns of a large policy takes seconds. */
-    private final TimeSlice slice = new TimeSlice();
+    private final CpuTimeSlicer slice = new CpuTimeSlicer();
 
     BatchObjectKeyAuthorizer(Authorizer authorizer, S3Request.OfBucket request) {
         this.authorizer = authorizer;
@@ -34,7 +34,7 @@ public final class BatchObjectKeyAuthorizer {
 
     /** Returns whether the caller may delete versions of this key with retention in governance mode. */
     public boolean mayBypassGovernance(ObjectKey key) {
-        return allows(key, AccessCheck.BYPASS_GOVERNANCE);
+        return allows(key, S3RequestAuthorizer.BYPASS_GOVERNANCE);
     }
 
     private boolean allows(ObjectKey key, RequiredPermission requirement) {

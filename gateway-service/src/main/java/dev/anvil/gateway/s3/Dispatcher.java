@@ -17,14 +17,14 @@ import org.springframework.stereotype.Component;
 public final class Dispatcher {
     private final HandlerTable handlers;
     private final BucketLookup buckets;
-    private final AccessCheck access;
+    private final S3RequestAuthorizer access;
     private final List<AuthorizedRequestCheck> gates;
     private final List<RequestForwarder> forwarders;
 
     public Dispatcher(
             HandlerTable handlers,
             BucketLookup buckets,
-            AccessCheck access,
+            S3RequestAuthorizer access,
             List<AuthorizedRequestCheck> gates,
             List<RequestForwarder> forwarders) {
         this.gates = List.copyOf(gates);
@@ -37,12 +37,12 @@ public final class Dispatcher {
     /** @param resolved receives the request with its bucket before the caller is authorized */
     public S3Response dispatch(S3RequestContext context, RequestTarget target, Consumer<S3Request> resolved)
             throws IOException {
-        PastBucket past = switch (target) {
+        PointInTimeBucket past = switch (target) {
             case RequestTarget.Account _ -> null;
             case RequestTarget.OfBucket bucket ->
-                PastBucket.of(bucket.bucket(), context).orElse(null);
+                PointInTimeBucket.of(bucket.bucket(), context).orElse(null);
             case RequestTarget.OfObject object ->
-                PastBucket.of(object.bucket(), context).orElse(null);
+                PointInTimeBucket.of(object.bucket(), context).orElse(null);
         };
         S3Request present = resolve(context, target);
         resolved.accept(present);
@@ -59,7 +59,7 @@ public final class Dispatcher {
         try {
             return handler.handle(request);
         } catch (ServiceFailure e) {
-            throw ErrorDetails.of(request).addTo(FailureTranslation.translate(e));
+            throw ErrorDetails.of(request).addTo(ServiceFailureToS3ErrorConverter.translate(e));
         } catch (S3ErrorException e) {
             throw ErrorDetails.of(request).addTo(e);
         }
@@ -88,7 +88,7 @@ public final class Dispatcher {
         };
     }
 
-    private S3Request inThePast(S3Request present, PastBucket past) {
+    private S3Request inThePast(S3Request present, PointInTimeBucket past) {
         S3RequestContext context = present.context();
         past.requireRead(context.operation());
         return switch (present) {
@@ -106,7 +106,7 @@ public final class Dispatcher {
     }
 
     private Bucket find(BucketName name) {
-        return buckets.find(PastBucket.presentName(name))
+        return buckets.find(PointInTimeBucket.presentName(name))
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.NO_SUCH_BUCKET).with("BucketName", name.value()));
     }
 

@@ -58,7 +58,7 @@ public record OperationPermission(
     }
 
     /**
-     * The handler looks up the object and then calls the {@link AccessCheck} again, because the decision can depend on
+     * The handler looks up the object and calls {@link S3RequestAuthorizer} again, as the decision can depend on
      * the object.
      *
      * @param grant the permission in the object's access control list that also permits the operation

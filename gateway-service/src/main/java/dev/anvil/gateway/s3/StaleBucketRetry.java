@@ -35,7 +35,7 @@ public final class StaleBucketRetry {
                                 "The bucket '" + bucket.name() + "' has no snapshot or state at "
                                         + bucket.id().at() + ".",
                                 e)
-                        .with("BucketName", PastBucket.nameOf(bucket).value());
+                        .with("BucketName", PointInTimeBucket.nameOf(bucket).value());
             }
             return call.apply(currentBucket(bucket, e));
         }

@@ -39,14 +39,14 @@ final class RedisCache implements SharedCache, CatalogueChangeListener, MeterBin
     private final RedisCacheConnection link;
     private final SharedCacheCipher cipher;
     private final byte[] lifetimeMillis;
-    private final RecentChanges changes;
+    private final RecentCacheInvalidations changes;
     private final CacheStatistics statistics = new CacheStatistics(Result.HIT, Result.MISS, Result.UNAVAILABLE);
 
     RedisCache(RedisCacheConnection link, SharedCacheCipher cipher, Duration entryLifetime, Ticker ticker) {
         this.link = link;
         this.cipher = cipher;
         this.lifetimeMillis = ascii(entryLifetime.toMillis());
-        this.changes = new RecentChanges(entryLifetime, ticker);
+        this.changes = new RecentCacheInvalidations(entryLifetime, ticker);
     }
 
     /**

@@ -12,7 +12,7 @@ import org.springframework.core.annotation.Order;
 @EnableConfigurationProperties(SharedCacheSettings.class)
 class SharedCacheConfiguration {
     @Configuration(proxyBeanMethods = false)
-    @Conditional(OnSharedCacheUrl.class)
+    @Conditional(SharedCacheEnabledCondition.class)
     static class RedisConfiguration {
         @Bean
         RedisCacheConnection redisLink(SharedCacheSettings settings) {

@@ -3,7 +3,7 @@ package dev.anvil.gateway.sts;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.auth.HistoryAccess;
+import dev.anvil.gateway.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.auth.SessionTokens;
@@ -45,7 +45,7 @@ public final class BranchCredentialIssuer {
     }
 
     /** Returns what the caller must be allowed to do in a branch that does not exist yet. */
-    public static List<HistoryAccess> permissions(Bucket base, BucketName name) {
+    public static List<RequiredHistoryPermission> permissions(Bucket base, BucketName name) {
         Bucket branch = new Bucket(
                 BucketId.create(),
                 name,
@@ -57,12 +57,13 @@ public final class BranchCredentialIssuer {
                 Map.of());
         Resource keys = new Resource.OfAllKeys(branch, "");
         return List.of(
-                new HistoryAccess(
+                new RequiredHistoryPermission(
                         RequiredPermission.of(AppPolicyAction.OBJECT_LIST), new Resource.OfPrefix(branch, "")),
-                new HistoryAccess(RequiredPermission.of(AppPolicyAction.OBJECT_READ), keys),
-                new HistoryAccess(RequiredPermission.of(AppPolicyAction.OBJECT_WRITE), keys),
-                new HistoryAccess(RequiredPermission.of(AppPolicyAction.OBJECT_DELETE), keys),
-                new HistoryAccess(RequiredPermission.of(AppPolicyAction.BUCKET_READ), new Resource.OfBucket(branch)));
+                new RequiredHistoryPermission(RequiredPermission.of(AppPolicyAction.OBJECT_READ), keys),
+                new RequiredHistoryPermission(RequiredPermission.of(AppPolicyAction.OBJECT_WRITE), keys),
+                new RequiredHistoryPermission(RequiredPermission.of(AppPolicyAction.OBJECT_DELETE), keys),
+                new RequiredHistoryPermission(
+                        RequiredPermission.of(AppPolicyAction.BUCKET_READ), new Resource.OfBucket(branch)));
     }
 
     /** Throws before the branch is created if its token would be too long. */

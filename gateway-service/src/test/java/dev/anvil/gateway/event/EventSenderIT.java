@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.anvil.catalogue.queue.ObjectEvent;
 import dev.anvil.gateway.event.EventSettings.Webhook;
-import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.VersionId;
@@ -110,7 +110,7 @@ class EventSenderIT {
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
         Webhooks webhooks = new Webhooks(
                 List.of(new Webhook("first", url + "/first", "token"), new Webhook("second", url + "/second", "")),
-                new StoredSettings(List::of, () -> 0));
+                new StoredSettingCache(List::of, () -> 0));
 
         new EventSender(
                         queue,

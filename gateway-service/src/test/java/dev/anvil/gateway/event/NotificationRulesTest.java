@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.gateway.setting.StoredSetting;
-import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.s3.error.S3ErrorException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -67,7 +67,7 @@ final class NotificationRulesTest {
     void refusesUnknownWebhooks() {
         Webhooks webhooks = new Webhooks(
                 List.of(),
-                new StoredSettings(
+                new StoredSettingCache(
                         () -> List.of(new StoredSetting("webhook/orders", Map.of("url", "https://example.com"))),
                         () -> 0));
         assertThatThrownBy(() -> webhooks.requireAll(parse(RULE))).isInstanceOf(S3ErrorException.class);

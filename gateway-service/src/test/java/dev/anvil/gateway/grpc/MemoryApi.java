@@ -19,7 +19,7 @@ import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.object.ObjectCopying;
 import dev.anvil.gateway.s3.object.ObjectLookup;
-import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.metadata.v1.FindRequestsRequest;
 import dev.anvil.metadata.v1.GetTenantRequest;
 import dev.anvil.metadata.v1.ListRegionsRequest;
@@ -155,7 +155,7 @@ final class MemoryApi implements AutoCloseable {
                                 new ObjectDownload(buckets, lookup, gateway.reader, gateway.keys),
                                 admission)
                         .bindService()))
-                .addService(new RequestGrpcService(
+                .addService(new RecentRequestsGrpcService(
                         new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel)))
                 .addService(new AdminGrpcService(
                         new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel),
@@ -168,7 +168,7 @@ final class MemoryApi implements AutoCloseable {
                         (_, account, action, _) -> account.name() + " " + action,
                         new IdentityProviderAdministration(new TenantIamClient(identities), new NoReports()),
                         new IdentityImporter(new TenantIamClient(identities), identities),
-                        new SettingAdministration(List.of(), new StoredSettings(List::of, () -> 0)),
+                        new SettingAdministration(List.of(), new StoredSettingCache(List::of, () -> 0)),
                         (_, target) -> target))
                 .intercept(new BearerInterceptor(
                         tokens,

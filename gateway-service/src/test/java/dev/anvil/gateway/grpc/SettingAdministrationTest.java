@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSetting;
-import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.metadata.v1.Setting;
 import dev.anvil.model.AdminRole;
 import java.util.List;
@@ -17,7 +17,7 @@ class SettingAdministrationTest {
     private final SettingAdministration administration = new SettingAdministration(
             List.of(new SettingType<>(
                     "webhook", true, "", List.of("url", "token"), Set.of("token"), StoredSetting::id)),
-            new StoredSettings(List::of, Ticker.systemTicker()));
+            new StoredSettingCache(List::of, Ticker.systemTicker()));
 
     @Test
     void viewersSeeOnlyTheHostOfAWebhook() {

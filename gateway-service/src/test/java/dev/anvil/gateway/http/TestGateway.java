@@ -13,13 +13,13 @@ import dev.anvil.gateway.catalogue.RegionDirectory;
 import dev.anvil.gateway.catalogue.RoleSource;
 import dev.anvil.gateway.identityprovider.AccountOidcProviderSource;
 import dev.anvil.gateway.memory.KeptRequests;
-import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.Dispatcher;
 import dev.anvil.gateway.s3.HandlerTable;
 import dev.anvil.gateway.s3.RequestForwarder;
 import dev.anvil.gateway.s3.S3OperationProvider;
-import dev.anvil.gateway.s3.logging.AccessLogs;
-import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
+import dev.anvil.gateway.s3.logging.AccessLogCollector;
+import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -147,9 +147,9 @@ final class TestGateway implements AutoCloseable {
 
         /** Each use reads the settings again. */
         @Bean
-        StoredSettings storedSettings(MemoryStore store) {
+        StoredSettingCache storedSettings(MemoryStore store) {
             AtomicLong nanos = new AtomicLong();
-            return new StoredSettings(
+            return new StoredSettingCache(
                     () -> List.copyOf(store.settings),
                     () -> nanos.addAndGet(Duration.ofMinutes(1).toNanos()));
         }
@@ -165,8 +165,8 @@ final class TestGateway implements AutoCloseable {
         }
 
         @Bean
-        AccessLogs accessLogs(RegionName region, MemoryBudget memory) {
-            return new AccessLogs(region, InstantSource.system(), memory);
+        AccessLogCollector accessLogs(RegionName region, MemoryBudget memory) {
+            return new AccessLogCollector(region, InstantSource.system(), memory);
         }
 
         @Bean
@@ -180,8 +180,8 @@ final class TestGateway implements AutoCloseable {
         }
 
         @Bean
-        AccessCheck access(Authorizer authorizer) {
-            return new AccessCheck(authorizer);
+        S3RequestAuthorizer access(Authorizer authorizer) {
+            return new S3RequestAuthorizer(authorizer);
         }
 
         @Bean
@@ -193,7 +193,7 @@ final class TestGateway implements AutoCloseable {
         Dispatcher dispatcher(
                 HandlerTable handlers,
                 BucketLookup buckets,
-                AccessCheck access,
+                S3RequestAuthorizer access,
                 ObjectProvider<RequestForwarder> forwarders) {
             return new Dispatcher(
                     handlers, buckets, access, List.of(), forwarders.stream().toList());

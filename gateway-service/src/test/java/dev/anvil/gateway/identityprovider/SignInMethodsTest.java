@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSetting;
-import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ class SignInMethodsTest {
                 new LdapSettings(ldapUrl, new LdapSettings.Bind("uid={}", ""), anything, anything, "", ""));
         return new SignInMethods(
                 variables,
-                new StoredSettings(() -> List.of(stored), Ticker.systemTicker()),
+                new StoredSettingCache(() -> List.of(stored), Ticker.systemTicker()),
                 ldap -> new LdapDirectory(
                         ldap,
                         new TrustedAuthorities("CA", ""),

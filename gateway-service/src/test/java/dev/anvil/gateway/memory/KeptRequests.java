@@ -1,12 +1,12 @@
 package dev.anvil.gateway.memory;
 
 import dev.anvil.gateway.accesslog.RecentRequest;
-import dev.anvil.gateway.accesslog.RecentRequests;
+import dev.anvil.gateway.accesslog.RecentRequestRecorder;
 import dev.anvil.gateway.auth.Caller;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the last request that was denied. */
-public final class KeptRequests implements RecentRequests {
+public final class KeptRequests implements RecentRequestRecorder {
     private volatile @Nullable RecentRequest denied;
 
     @Override

@@ -37,7 +37,6 @@ import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
 import dev.anvil.gateway.event.Webhooks;
 import dev.anvil.gateway.quota.QuotaGuard;
 import dev.anvil.gateway.s3.Dispatcher;
-import dev.anvil.gateway.s3.FailureTranslation;
 import dev.anvil.gateway.s3.OperationRouter;
 import dev.anvil.gateway.s3.RequestOrigin;
 import dev.anvil.gateway.s3.RequestTarget;
@@ -45,10 +44,11 @@ import dev.anvil.gateway.s3.ResourceLevel;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.gateway.s3.ServiceFailureToS3ErrorConverter;
 import dev.anvil.gateway.s3.TenantBucketName;
 import dev.anvil.gateway.s3.website.WebsiteHandler;
 import dev.anvil.gateway.setting.StoredSetting;
-import dev.anvil.gateway.setting.StoredSettings;
+import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
 import dev.anvil.model.AppPolicy;
@@ -164,7 +164,7 @@ public final class MemoryGateway implements AutoCloseable {
                 Webhooks.class,
                 () -> new Webhooks(
                         List.of(),
-                        new StoredSettings(
+                        new StoredSettingCache(
                                 () -> List.of(new StoredSetting("webhook/shop", Map.of("url", "https://example.com"))),
                                 () -> 0)));
         context.registerBean(Authorizer.class);
@@ -282,7 +282,7 @@ public final class MemoryGateway implements AutoCloseable {
         } catch (S3ErrorException e) {
             return Reply.of(e);
         } catch (ServiceFailure e) {
-            return Reply.of(FailureTranslation.translate(e));
+            return Reply.of(ServiceFailureToS3ErrorConverter.translate(e));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -302,7 +302,7 @@ public final class MemoryGateway implements AutoCloseable {
         } catch (S3ErrorException e) {
             return Reply.of(e);
         } catch (ServiceFailure e) {
-            return Reply.of(FailureTranslation.translate(e));
+            return Reply.of(ServiceFailureToS3ErrorConverter.translate(e));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

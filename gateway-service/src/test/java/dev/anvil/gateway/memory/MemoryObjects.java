@@ -8,7 +8,7 @@ import dev.anvil.catalogue.DeletionResult;
 import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.ObjectCopy;
+import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectPartPage;
@@ -17,7 +17,7 @@ import dev.anvil.catalogue.OriginalVersion;
 import dev.anvil.catalogue.PartLayout;
 import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.ResolvedVersion;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.catalogue.attribute.Retention;
@@ -121,7 +121,7 @@ public final class MemoryObjects implements ObjectCatalogue {
     @Override
     public synchronized CommittedVersion commit(ObjectCommit commit) {
         beforeCommit.accept(commit);
-        StoredContent content = commit.content();
+        UncommittedContent content = commit.content();
         BlobLayout blob = content.blob();
         OriginalVersion original = commit.original();
         Instant modified = original == null ? null : original.modified();
@@ -338,7 +338,7 @@ public final class MemoryObjects implements ObjectCatalogue {
     }
 
     @Override
-    public CommittedVersion copy(ObjectCopy copy) {
+    public CommittedVersion copy(ObjectCopyCommit copy) {
         if (!(find(copy.sourceBucket(), copy.sourceKey(), copy.sourceVersion()) instanceof ObjectVersion source)) {
             throw refused(ServiceFailure.Kind.NOT_FOUND, "NO_SUCH_KEY");
         }

@@ -3,7 +3,7 @@ package dev.anvil.gateway.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.auth.AppPolicyAction;
-import dev.anvil.gateway.auth.HistoryAccess;
+import dev.anvil.gateway.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.policy.ConditionContext;
@@ -24,7 +24,7 @@ class AppPolicyTranslationTest {
     @ParameterizedTest
     @EnumSource(AppPolicyAction.class)
     void shortActionStandsForTheActionsOfItsOperations(AppPolicyAction action) {
-        List<RequiredPermission> all = new ArrayList<>(HistoryAccess.ACTIONS);
+        List<RequiredPermission> all = new ArrayList<>(RequiredHistoryPermission.ACTIONS);
         all.add(RequiredPermission.of(action));
         all.addAll(AdditionalRequiredPermissions.ofReplicas());
         for (S3Operation operation : S3Operation.values()) {

@@ -1,6 +1,6 @@
 package dev.anvil.gc.audit;
 
-import dev.anvil.gc.blob.DrivesDeclaredLost;
+import dev.anvil.gc.blob.DeclaredLostDriveSource;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
@@ -22,7 +22,7 @@ class PlacementAuditConfiguration {
     @Bean
     LostDriveDetector lostDriveDetector(
             MembershipLink membership,
-            DrivesDeclaredLost decommissioned,
+            DeclaredLostDriveSource decommissioned,
             PlacementAuditSettings settings,
             InstantSource clock) {
         return new LostDriveDetector(membership::current, decommissioned, settings.absence(), clock);

@@ -25,14 +25,17 @@ public final class LostDriveDetector {
     private static final Duration RETURN_TIME = Duration.ofMinutes(10);
 
     private final Supplier<ClusterView> views;
-    private final DrivesDeclaredLost decommissioned;
+    private final DeclaredLostDriveSource decommissioned;
     private final Duration maxAbsence;
     private final InstantSource clock;
     private final Instant earliestLoss;
     private final Map<DriveId, Instant> absentSince = new ConcurrentHashMap<>();
 
     public LostDriveDetector(
-            Supplier<ClusterView> views, DrivesDeclaredLost decommissioned, Duration maxAbsence, InstantSource clock) {
+            Supplier<ClusterView> views,
+            DeclaredLostDriveSource decommissioned,
+            Duration maxAbsence,
+            InstantSource clock) {
         this.views = views;
         this.decommissioned = decommissioned;
         this.maxAbsence = maxAbsence;

@@ -4,11 +4,11 @@ import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.audit.ShardPlacementClient;
 import dev.anvil.gc.lease.LeaseCheck;
-import dev.anvil.gc.lease.RetryDelay;
 import dev.anvil.gc.lease.TaskHandler;
 import dev.anvil.gc.lease.TaskOutcome;
+import dev.anvil.gc.lease.TaskRetryDelayPolicy;
 import dev.anvil.gc.move.MoveResult;
-import dev.anvil.gc.move.ParallelMoves;
+import dev.anvil.gc.move.ParallelMoveExecutor;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.task.TaskType;
@@ -33,7 +33,7 @@ final class DrainHandler implements TaskHandler {
     private final ShardMover move;
     private final Supplier<Set<DriveId>> draining;
     private final DrainSettings settings;
-    private final RetryDelay retryDelay;
+    private final TaskRetryDelayPolicy retryDelay;
     private final InstantSource clock;
 
     DrainHandler(
@@ -41,7 +41,7 @@ final class DrainHandler implements TaskHandler {
             ShardMover move,
             Supplier<Set<DriveId>> drainingDrives,
             DrainSettings settings,
-            RetryDelay retryDelay,
+            TaskRetryDelayPolicy retryDelay,
             InstantSource clock) {
         this.placements = placements;
         this.move = move;
@@ -122,8 +122,8 @@ final class DrainHandler implements TaskHandler {
         }
 
         private void move(List<BlobId> blobs) throws InterruptedException {
-            for (MoveResult result :
-                    ParallelMoves.run(blobs, settings.concurrency(), lease, blob -> move.moveFrom(drive, blob))) {
+            for (MoveResult result : ParallelMoveExecutor.run(
+                    blobs, settings.concurrency(), lease, blob -> move.moveFrom(drive, blob))) {
                 switch (result) {
                     case MoveResult.Moved _ -> moved++;
                     case MoveResult.Changed _ -> changed++;

@@ -14,16 +14,16 @@ import org.springframework.context.event.ContextClosedEvent;
 @EnableConfigurationProperties(WorkerSettings.class)
 class LeaseConfiguration {
     @Bean
-    RetryDelay retryDelay() {
-        return RetryDelay.FOR_DRIVES;
+    TaskRetryDelayPolicy retryDelay() {
+        return TaskRetryDelayPolicy.FOR_DRIVES;
     }
 
     @Bean(initMethod = "start")
     Worker worker(
             TaskQueueClient queue,
             List<TaskHandler> handlers,
-            List<BatchHandler> batchHandlers,
-            UrgentWork urgentWork,
+            List<TaskBatchHandler> batchHandlers,
+            RepairAndDrainTracker urgentWork,
             WorkerSettings settings,
             InstantSource clock,
             MeterRegistry meters) {

@@ -21,7 +21,7 @@ final class TaskBatcher {
         Map<TaskType, List<Task>> open = new EnumMap<>(TaskType.class);
         for (Task task : tasks) {
             List<Task> batch = open.get(task.type());
-            if (batch == null || batch.size() == BatchHandler.MAX_TASKS) {
+            if (batch == null || batch.size() == TaskBatchHandler.MAX_TASKS) {
                 batch = new ArrayList<>();
                 batches.add(batch);
                 if (batchedTypes.contains(task.type())) {

@@ -14,7 +14,7 @@ public interface TaskQueueClient {
     /**
      * Leases due tasks. Waits for a while if there is none.
      *
-     * @param limit the maximum number, where up to {@link BatchHandler#MAX_TASKS} tasks of a batched type count as one
+     * @param limit the maximum number; up to {@link TaskBatchHandler#MAX_TASKS} batched tasks count as one
      */
     List<Task> lease(int limit, Set<TaskType> batchedTypes, Duration lease, Duration wait);
 

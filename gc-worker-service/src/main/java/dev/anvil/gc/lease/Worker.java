@@ -3,7 +3,7 @@ package dev.anvil.gc.lease;
 import dev.anvil.catalogue.queue.Task;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.runtime.background.BackgroundTask;
-import dev.anvil.runtime.background.LeasedWork;
+import dev.anvil.runtime.background.LeasedQueueConsumer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
@@ -39,13 +39,13 @@ public final class Worker implements AutoCloseable {
 
     private final TaskQueueClient queue;
     private final Map<TaskType, TaskHandler> handlers;
-    private final Map<TaskType, BatchHandler> batchHandlers;
+    private final Map<TaskType, TaskBatchHandler> batchHandlers;
     private final WorkerSettings settings;
     private final InstantSource clock;
     private final TaskMeters meters;
-    private final LeaseKeeper keeper;
+    private final LeaseRenewer keeper;
     private final TaskOutcomeReporter reporter;
-    private final LeasedWork<List<Task>> work;
+    private final LeasedQueueConsumer<List<Task>> work;
     /**
      * These long tasks occupy at most half of the slots, so that urgent repairs and deletions do not wait for them.
      * Drains have their own share, because an operator waits for them.
@@ -63,22 +63,23 @@ public final class Worker implements AutoCloseable {
     Worker(
             TaskQueueClient queue,
             List<TaskHandler> handlers,
-            List<BatchHandler> batchHandlers,
+            List<TaskBatchHandler> batchHandlers,
             WorkerSettings settings,
             InstantSource clock,
             TaskMeters meters) {
         this.queue = queue;
         this.handlers = byType(handlers, TaskHandler::type);
-        this.batchHandlers = byType(batchHandlers, BatchHandler::type);
+        this.batchHandlers = byType(batchHandlers, TaskBatchHandler::type);
         if (!Collections.disjoint(this.handlers.keySet(), this.batchHandlers.keySet())) {
             throw new IllegalArgumentException("more than one handler for one of " + this.batchHandlers.keySet());
         }
         this.settings = settings;
         this.clock = clock;
         this.meters = meters;
-        this.keeper = new LeaseKeeper(queue, settings.lease());
+        this.keeper = new LeaseRenewer(queue, settings.lease());
         this.reporter = new TaskOutcomeReporter(queue, clock);
-        this.work = new LeasedWork<>("task", settings.concurrency(), COLLECT_DELAY, this::lease, this::perform);
+        this.work =
+                new LeasedQueueConsumer<>("task", settings.concurrency(), COLLECT_DELAY, this::lease, this::perform);
         this.poller = new BackgroundTask("task-poller", work);
         int quarter = settings.concurrency() / 4;
         this.drains = new Semaphore(Math.max(1, quarter));
@@ -145,11 +146,11 @@ public final class Worker implements AutoCloseable {
 
     private void perform(List<Task> batch) {
         long startedNanos = System.nanoTime();
-        BatchHandler batchHandler = batchHandlers.get(batch.getFirst().type());
+        TaskBatchHandler batchHandler = batchHandlers.get(batch.getFirst().type());
         if (batchHandler == null) {
             batch.forEach(task -> ended(task, perform(task), startedNanos));
         } else {
-            new BatchRun(batchHandler, keeper, reporter, (task, outcome) -> ended(task, outcome, startedNanos))
+            new TaskBatchRunner(batchHandler, keeper, reporter, (task, outcome) -> ended(task, outcome, startedNanos))
                     .perform(batch);
         }
     }

@@ -2,8 +2,8 @@ package dev.anvil.gc.peer;
 
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
-import dev.anvil.catalogue.rebalancing.OpenRange;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
+import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
 import dev.anvil.gc.rebalance.RebalancingClient;
 import dev.anvil.metadata.v1.GetTrafficRequest;
 import dev.anvil.metadata.v1.RebalancingCatalogueGrpc;
@@ -59,7 +59,7 @@ final class GrpcRebalancingClient implements RebalancingClient {
     }
 
     @Override
-    public Optional<OpenRange> report(RebalanceRangeId range, RangeProgress progress) {
+    public Optional<UnfinishedBlobRange> report(RebalanceRangeId range, RangeProgress progress) {
         ReportRangeRequest.Builder request = ReportRangeRequest.newBuilder()
                 .setPass(range.pass())
                 .setRange(range.number())
@@ -71,7 +71,7 @@ final class GrpcRebalancingClient implements RebalancingClient {
         progress.remainingBytes().ifPresent(request::setRemainingBytes);
         ReportRangeResponse response = CatalogueCallExecutor.callOnce(() -> stub.reportRange(request.build()));
         return response.getOpen()
-                ? Optional.of(new OpenRange(
+                ? Optional.of(new UnfinishedBlobRange(
                         IdBytesConverter.blob(response.getAfter()),
                         IdBytesConverter.blob(response.getLast()),
                         response.getRanges(),

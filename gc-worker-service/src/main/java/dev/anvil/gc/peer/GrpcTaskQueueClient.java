@@ -4,7 +4,7 @@ import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.TaskProtoConverter;
 import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.drain.DrainTaskCreator;
-import dev.anvil.gc.lease.BatchHandler;
+import dev.anvil.gc.lease.TaskBatchHandler;
 import dev.anvil.gc.lease.TaskQueueClient;
 import dev.anvil.metadata.v1.CompleteTasksRequest;
 import dev.anvil.metadata.v1.ExtendLeasesRequest;
@@ -47,7 +47,7 @@ final class GrpcTaskQueueClient implements TaskQueueClient, DrainTaskCreator {
                 .setWaitMillis((int) wait.toMillis())
                 .addAllTogetherValue(
                         batchedTypes.stream().map(type -> (int) type.number()).toList())
-                .setTogetherMost(BatchHandler.MAX_TASKS)
+                .setTogetherMost(TaskBatchHandler.MAX_TASKS)
                 .build();
         return CatalogueCallExecutor.callOnce(stub, wait, queue -> queue.leaseTasks(request)).getTasksList().stream()
                 .map(TaskProtoConverter::task)

@@ -14,7 +14,7 @@ import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
 import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
 import dev.anvil.erasure.ErasureCoderFactory;
 import dev.anvil.gc.audit.DrivesInUseReporter;
-import dev.anvil.gc.blob.DrivesDeclaredLost;
+import dev.anvil.gc.blob.DeclaredLostDriveSource;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.ClusterView;
@@ -58,7 +58,7 @@ class WorkerPeerConfiguration {
 
     @Bean
     DrivesInUseReporter lostDriveReporter(MembershipLink membership, ServiceChannelFactory channels) {
-        return new GrpcUsedDrivesReporter(membership::connectedTo, channels::open);
+        return new GrpcDrivesInUseReporter(membership::connectedTo, channels::open);
     }
 
     @Bean
@@ -71,7 +71,7 @@ class WorkerPeerConfiguration {
     }
 
     @Bean
-    DrivesDeclaredLost decommissionedDrives(MembershipLink membership) {
+    DeclaredLostDriveSource decommissionedDrives(MembershipLink membership) {
         return drive -> {
             ClusterView view = membership.current();
             // A drive that was declared lost, but is served by a live node, was put into another machine.

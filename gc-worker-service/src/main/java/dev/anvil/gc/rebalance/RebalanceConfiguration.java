@@ -1,6 +1,6 @@
 package dev.anvil.gc.rebalance;
 
-import dev.anvil.gc.lease.UrgentWork;
+import dev.anvil.gc.lease.RepairAndDrainTracker;
 import dev.anvil.runtime.background.BackgroundTask;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -16,8 +16,12 @@ class RebalanceConfiguration {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
     @Bean
-    Pace pace(RebalancingClient catalogue, UrgentWork urgentWork, RebalanceSettings settings, InstantSource clock) {
-        return new Pace(catalogue, urgentWork::isRunning, settings.share(), clock, Thread::sleep);
+    RebalanceThrottle pace(
+            RebalancingClient catalogue,
+            RepairAndDrainTracker urgentWork,
+            RebalanceSettings settings,
+            InstantSource clock) {
+        return new RebalanceThrottle(catalogue, urgentWork::isRunning, settings.share(), clock, Thread::sleep);
     }
 
     @Bean

@@ -3,15 +3,15 @@ package dev.anvil.gc.rebalance;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.queue.Task;
-import dev.anvil.catalogue.rebalancing.OpenRange;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
+import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.TaskHandler;
 import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.gc.move.BlobMover;
 import dev.anvil.gc.move.MoveResult;
-import dev.anvil.gc.move.ParallelMoves;
+import dev.anvil.gc.move.ParallelMoveExecutor;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -67,7 +67,7 @@ final class RebalanceHandler implements TaskHandler {
     private final RebalancingClient catalogue;
     private final BlobMover mover;
     private final AvailableDrives drives;
-    private final Pace pace;
+    private final RebalanceThrottle pace;
     private final RebalanceSettings settings;
     private final RebalanceMeters meters;
     private final InstantSource clock;
@@ -77,7 +77,7 @@ final class RebalanceHandler implements TaskHandler {
             RebalancingClient catalogue,
             BlobMover mover,
             AvailableDrives drives,
-            Pace pace,
+            RebalanceThrottle pace,
             RebalanceSettings settings,
             RebalanceMeters meters,
             InstantSource clock) {
@@ -99,7 +99,7 @@ final class RebalanceHandler implements TaskHandler {
     @Override
     public TaskOutcome handle(Task task, LeaseCheck lease) throws InterruptedException {
         RebalanceRangeId id = RebalanceRangeId.parse(task.subject());
-        Optional<OpenRange> range = catalogue.report(id, RangeProgress.STARTED);
+        Optional<UnfinishedBlobRange> range = catalogue.report(id, RangeProgress.STARTED);
         if (range.isEmpty()) {
             return new TaskOutcome.Done("the range is finished already");
         }
@@ -115,9 +115,9 @@ final class RebalanceHandler implements TaskHandler {
     /** One execution of the task. */
     private final class Run {
         private final RebalanceRangeId id;
-        private final OpenRange range;
+        private final UnfinishedBlobRange range;
         private final LeaseCheck lease;
-        private final RangeReporter reporter;
+        private final RangeProgressReporter reporter;
         private final Map<DriveId, Long> loads = new HashMap<>();
 
         /** The loads without the blobs that need a better layout. */
@@ -130,11 +130,11 @@ final class RebalanceHandler implements TaskHandler {
         private Instant workingSince = clock.instant();
         private boolean stopped;
 
-        Run(RebalanceRangeId id, OpenRange range, LeaseCheck lease) {
+        Run(RebalanceRangeId id, UnfinishedBlobRange range, LeaseCheck lease) {
             this.id = id;
             this.range = range;
             this.lease = lease;
-            this.reporter = new RangeReporter(catalogue, id, clock);
+            this.reporter = new RangeProgressReporter(catalogue, id, clock);
         }
 
         TaskOutcome run() throws InterruptedException {
@@ -243,7 +243,8 @@ final class RebalanceHandler implements TaskHandler {
                 relocation.ifPresent(planned -> batch.add(new Move(blob, planned)));
             }
             Set<DriveId> full = batch.isEmpty() ? Set.of() : drives.full();
-            List<MoveResult> results = ParallelMoves.run(batch, batch.size(), lease, move -> execute(move, full));
+            List<MoveResult> results =
+                    ParallelMoveExecutor.run(batch, batch.size(), lease, move -> execute(move, full));
             for (int i = 0; i < batch.size(); i++) {
                 count(goal, batch.get(i), results.get(i));
             }

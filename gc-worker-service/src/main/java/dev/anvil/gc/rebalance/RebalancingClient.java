@@ -1,7 +1,7 @@
 package dev.anvil.gc.rebalance;
 
-import dev.anvil.catalogue.rebalancing.OpenRange;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
+import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
 import dev.anvil.model.task.RebalanceRangeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +17,7 @@ public interface RebalancingClient {
     void requestTask(RebalanceRangeId range);
 
     /** Returns empty if the range is finished or belongs to an earlier pass. */
-    Optional<OpenRange> report(RebalanceRangeId range, RangeProgress progress);
+    Optional<UnfinishedBlobRange> report(RebalanceRangeId range, RangeProgress progress);
 
     /** Returns what all gateways of the region have served since this time. */
     Traffic trafficSince(Instant start);

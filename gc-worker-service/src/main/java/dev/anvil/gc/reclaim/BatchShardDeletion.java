@@ -3,7 +3,7 @@ package dev.anvil.gc.reclaim;
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
-import dev.anvil.gc.blob.DrivesDeclaredLost;
+import dev.anvil.gc.blob.DeclaredLostDriveSource;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import java.time.Duration;
@@ -25,9 +25,9 @@ final class BatchShardDeletion {
     private record ShardToDelete(BlobDeletionProgress blob, ShardId shard) {}
 
     private final DrivesClient drives;
-    private final DrivesDeclaredLost decommissioned;
+    private final DeclaredLostDriveSource decommissioned;
 
-    BatchShardDeletion(DrivesClient drives, DrivesDeclaredLost decommissioned) {
+    BatchShardDeletion(DrivesClient drives, DeclaredLostDriveSource decommissioned) {
         this.drives = drives;
         this.decommissioned = decommissioned;
     }

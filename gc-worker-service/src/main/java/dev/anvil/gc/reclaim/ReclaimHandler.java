@@ -3,10 +3,10 @@ package dev.anvil.gc.reclaim;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.blob.BlobCatalogue;
-import dev.anvil.gc.lease.BatchHandler;
 import dev.anvil.gc.lease.LeaseCheck;
-import dev.anvil.gc.lease.RetryDelay;
+import dev.anvil.gc.lease.TaskBatchHandler;
 import dev.anvil.gc.lease.TaskOutcome;
+import dev.anvil.gc.lease.TaskRetryDelayPolicy;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.task.TaskType;
@@ -31,13 +31,17 @@ import org.springframework.stereotype.Component;
  * concurrently, since deleting a missing shard succeeds.
  */
 @Component
-final class ReclaimHandler implements BatchHandler {
+final class ReclaimHandler implements TaskBatchHandler {
     private final BlobCatalogue catalogue;
     private final BatchShardDeletion deletion;
-    private final RetryDelay retryDelay;
+    private final TaskRetryDelayPolicy retryDelay;
     private final InstantSource clock;
 
-    ReclaimHandler(BlobCatalogue catalogue, BatchShardDeletion deletion, RetryDelay retryDelay, InstantSource clock) {
+    ReclaimHandler(
+            BlobCatalogue catalogue,
+            BatchShardDeletion deletion,
+            TaskRetryDelayPolicy retryDelay,
+            InstantSource clock) {
         this.catalogue = catalogue;
         this.deletion = deletion;
         this.retryDelay = retryDelay;

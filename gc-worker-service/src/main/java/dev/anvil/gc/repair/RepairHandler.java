@@ -11,9 +11,9 @@ import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.blob.TargetDriveSelector;
 import dev.anvil.gc.lease.LeaseCheck;
-import dev.anvil.gc.lease.RetryDelay;
 import dev.anvil.gc.lease.TaskHandler;
 import dev.anvil.gc.lease.TaskOutcome;
+import dev.anvil.gc.lease.TaskRetryDelayPolicy;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -50,7 +50,7 @@ final class RepairHandler implements TaskHandler {
     private final ShardCheck check;
     private final TargetDriveSelector targets;
     private final LostDriveDetector lostDrives;
-    private final RetryDelay retryDelay;
+    private final TaskRetryDelayPolicy retryDelay;
     private final InstantSource clock;
 
     RepairHandler(
@@ -59,7 +59,7 @@ final class RepairHandler implements TaskHandler {
             ShardCheck check,
             TargetDriveSelector targets,
             LostDriveDetector lostDrives,
-            RetryDelay retryDelay,
+            TaskRetryDelayPolicy retryDelay,
             InstantSource clock) {
         this.catalogue = catalogue;
         this.repairer = repairer;

@@ -12,7 +12,8 @@ import org.springframework.context.annotation.Configuration;
 @EnableConfigurationProperties(SweepSettings.class)
 class SweepConfiguration {
     @Bean
-    BackgroundTask sweepTask(DriveSweep sweep, SweepSettings settings, AssignedDrives drives, InstantSource clock) {
+    BackgroundTask sweepTask(
+            DriveSweep sweep, SweepSettings settings, DriveToWorkerAssignment drives, InstantSource clock) {
         RandomGenerator random = () -> ThreadLocalRandom.current().nextLong();
         SweepScheduler schedule = new SweepScheduler(sweep, drives, settings.every(), clock, random);
         return new BackgroundTask("sweeps", () -> {

@@ -45,7 +45,7 @@ final class FakeQueue implements TaskQueueClient {
             Task first = due.poll(wait.toMillis(), TimeUnit.MILLISECONDS);
             if (first != null) {
                 tasks.add(first);
-                due.drainTo(tasks, (together.contains(first.type()) ? limit * BatchHandler.MAX_TASKS : limit) - 1);
+                due.drainTo(tasks, (together.contains(first.type()) ? limit * TaskBatchHandler.MAX_TASKS : limit) - 1);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

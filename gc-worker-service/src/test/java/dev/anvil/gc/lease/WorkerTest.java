@@ -264,20 +264,21 @@ class WorkerTest {
             portions.add(tasks.size());
             mayEnd.acquire();
         });
-        for (int i = 0; i < 3 * BatchHandler.MAX_TASKS; i++) {
+        for (int i = 0; i < 3 * TaskBatchHandler.MAX_TASKS; i++) {
             queue.add(i, TaskType.RECLAIM_BLOB);
         }
         worker.start();
         until(() -> portions.size() == 2);
-        assertThat(meters.get("anvil.tasks.running").gauge().value()).isEqualTo(2.0 * BatchHandler.MAX_TASKS);
+        assertThat(meters.get("anvil.tasks.running").gauge().value()).isEqualTo(2.0 * TaskBatchHandler.MAX_TASKS);
         mayEnd.release(3);
 
-        until(() -> queue.results.size() == 3 * BatchHandler.MAX_TASKS);
+        until(() -> queue.results.size() == 3 * TaskBatchHandler.MAX_TASKS);
 
-        assertThat(portions).containsExactly(BatchHandler.MAX_TASKS, BatchHandler.MAX_TASKS, BatchHandler.MAX_TASKS);
+        assertThat(portions)
+                .containsExactly(TaskBatchHandler.MAX_TASKS, TaskBatchHandler.MAX_TASKS, TaskBatchHandler.MAX_TASKS);
         assertThat(queue.completions).hasSize(3);
         until(() -> meters.find("anvil.tasks").tag("outcome", "done").timer() != null
-                && meters.get("anvil.tasks").tag("outcome", "done").timer().count() == 3 * BatchHandler.MAX_TASKS);
+                && meters.get("anvil.tasks").tag("outcome", "done").timer().count() == 3 * TaskBatchHandler.MAX_TASKS);
     }
 
     @Test
@@ -305,7 +306,7 @@ class WorkerTest {
     }
 
     private Worker together(int slots, Duration drain, Doing doing) {
-        BatchHandler handler = new BatchHandler() {
+        TaskBatchHandler handler = new TaskBatchHandler() {
             @Override
             public TaskType type() {
                 return TaskType.RECLAIM_BLOB;

@@ -3,8 +3,8 @@ package dev.anvil.gc.rebalance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.blob.BlobStatus;
-import dev.anvil.catalogue.rebalancing.OpenRange;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
+import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
 import dev.anvil.gc.LeasedTasks;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.lease.TaskOutcome;
@@ -68,10 +68,11 @@ class RebalanceTest {
             rebalancing,
             writes.mover(catalogue),
             drives,
-            new Pace(rebalancing, () -> now.isBefore(repairsUntil), SETTINGS.share(), () -> now, duration -> {
-                now = now.plus(duration);
-                slept = slept.plus(duration);
-            }),
+            new RebalanceThrottle(
+                    rebalancing, () -> now.isBefore(repairsUntil), SETTINGS.share(), () -> now, duration -> {
+                        now = now.plus(duration);
+                        slept = slept.plus(duration);
+                    }),
             SETTINGS,
             new RebalanceMeters(new SimpleMeterRegistry()),
             () -> now);
@@ -318,9 +319,9 @@ class RebalanceTest {
         }
 
         @Override
-        public Optional<OpenRange> report(RebalanceRangeId range, RangeProgress progress) {
+        public Optional<UnfinishedBlobRange> report(RebalanceRangeId range, RangeProgress progress) {
             reports.add(progress);
-            return Optional.of(new OpenRange(BlobId.create(Instant.EPOCH), BlobId.create(now), 1, paused));
+            return Optional.of(new UnfinishedBlobRange(BlobId.create(Instant.EPOCH), BlobId.create(now), 1, paused));
         }
 
         @Override

@@ -9,8 +9,8 @@ import dev.anvil.gc.LeasedTasks;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
 import dev.anvil.gc.lease.LeaseCheck;
-import dev.anvil.gc.lease.RetryDelay;
 import dev.anvil.gc.lease.TaskOutcome;
+import dev.anvil.gc.lease.TaskRetryDelayPolicy;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -43,7 +43,7 @@ class ReclaimHandlerTest {
     private final ReclaimHandler handler = new ReclaimHandler(
             catalogue,
             new BatchShardDeletion(drives, decommissioned::contains),
-            RetryDelay.FOR_DRIVES,
+            TaskRetryDelayPolicy.FOR_DRIVES,
             InstantSource.fixed(now));
     private final List<DriveId> six = new ArrayList<>();
 

@@ -13,8 +13,8 @@ import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.lease.LeaseCheck;
-import dev.anvil.gc.lease.RetryDelay;
 import dev.anvil.gc.lease.TaskOutcome;
+import dev.anvil.gc.lease.TaskRetryDelayPolicy;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -60,7 +60,7 @@ class RepairHandlerTest {
                     seven.stream().filter(drive -> !others.contains(drive)).toList(),
             new LostDriveDetector(
                     () -> ClusterView.EMPTY, decommissioned::contains, Duration.ofDays(1), InstantSource.fixed(now)),
-            RetryDelay.FOR_DRIVES,
+            TaskRetryDelayPolicy.FOR_DRIVES,
             InstantSource.fixed(now));
 
     @Test

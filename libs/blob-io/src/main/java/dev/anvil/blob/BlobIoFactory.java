@@ -21,14 +21,14 @@ public final class BlobIoFactory {
             BlobIoSettings settings,
             BufferPool buffers,
             InstantSource clock) {
-        SharedComponents shared = new SharedComponents(
+        BlobIoComponents shared = new BlobIoComponents(
                 drives,
                 coding,
                 settings,
                 buffers,
                 new HedgeDelay(settings.minHedge(), settings.maxHedge()),
                 new HedgeBudget(),
-                new SlowDrives(),
+                new SlowDriveTracker(),
                 statistics);
         this.writer = new BlobWriter(shared);
         this.reader = new BlobReader(shared);

@@ -9,9 +9,9 @@ import java.nio.ByteBuffer;
 
 /** Reads blobs, even if some of their shards are missing. {@link StripeReader} provides the stripes. Thread-safe. */
 public final class BlobReader {
-    private final SharedComponents context;
+    private final BlobIoComponents context;
 
-    BlobReader(SharedComponents context) {
+    BlobReader(BlobIoComponents context) {
         this.context = context;
     }
 

@@ -28,7 +28,7 @@ import java.util.Set;
  * remains failed, and the write continues as long as the quorum can be reached.
  */
 final class BlobWrite implements AutoCloseable {
-    private final SharedComponents context;
+    private final BlobIoComponents context;
     private final BlobId blob;
     private final RedundancyScheme scheme;
     private final List<DriveId> drives;
@@ -52,7 +52,7 @@ final class BlobWrite implements AutoCloseable {
     private boolean started;
     private boolean ended;
 
-    BlobWrite(SharedComponents context, BlobId blob, RedundancyScheme scheme, List<DriveId> drives, int firstAttempt) {
+    BlobWrite(BlobIoComponents context, BlobId blob, RedundancyScheme scheme, List<DriveId> drives, int firstAttempt) {
         this.context = context;
         this.blob = blob;
         this.scheme = scheme;

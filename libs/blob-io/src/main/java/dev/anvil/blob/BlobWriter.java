@@ -21,9 +21,9 @@ public final class BlobWriter {
     /** The first shard number of a second attempt, above all numbers that the first may have used. */
     private static final int SECOND_ATTEMPT = RetryableShardWrite.MAX_ATTEMPTS;
 
-    private final SharedComponents context;
+    private final BlobIoComponents context;
 
-    BlobWriter(SharedComponents context) {
+    BlobWriter(BlobIoComponents context) {
         this.context = context;
     }
 

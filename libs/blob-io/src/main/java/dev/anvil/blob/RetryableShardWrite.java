@@ -29,7 +29,7 @@ final class RetryableShardWrite {
     /** A blob has a limited number of shard ids, and this many consecutive failures have a common cause. */
     static final int MAX_ATTEMPTS = 16;
 
-    private final SharedComponents context;
+    private final BlobIoComponents context;
     private final BlobId blob;
     private final int index;
     private final int maxAttempt;
@@ -42,7 +42,7 @@ final class RetryableShardWrite {
     private @Nullable CompletableFuture<Void> sealing;
 
     RetryableShardWrite(
-            SharedComponents context,
+            BlobIoComponents context,
             BlobId blob,
             int index,
             int firstAttempt,

@@ -22,16 +22,16 @@ final class StripeReader implements AutoCloseable {
     /** How many times the state of drives is checked again during the timeout for drives that are down. */
     private static final int DOWN_CHECKS = 4;
 
-    private final SharedComponents context;
+    private final BlobIoComponents context;
     private final BlobLayout blob;
     private final StripeLayout stripes;
     private final UnitPositions wanted;
     private final DamageListener listener;
     private final int end;
-    private final ShardSources sources;
-    private final SingleConsumerQueue<ShardSource.Arrival> arrivals = new SingleConsumerQueue<>();
+    private final ShardReadCandidates sources;
+    private final SingleConsumerQueue<ShardReadState.Arrival> arrivals = new SingleConsumerQueue<>();
     private final List<ShardDamage> damages = new ArrayList<>();
-    private final Set<ShardSource> late = new HashSet<>();
+    private final Set<ShardReadState> late = new HashSet<>();
     private final List<PooledBytes> pooled = new ArrayList<>();
 
     private int next;
@@ -43,7 +43,7 @@ final class StripeReader implements AutoCloseable {
      * @param excluded slots that must not be read
      */
     StripeReader(
-            SharedComponents context,
+            BlobIoComponents context,
             BlobLayout blob,
             int firstStripe,
             int end,
@@ -57,7 +57,7 @@ final class StripeReader implements AutoCloseable {
         this.listener = listener;
         this.next = firstStripe;
         this.end = end;
-        this.sources = new ShardSources(context, blob, excluded, this::onArrival);
+        this.sources = new ShardReadCandidates(context, blob, excluded, this::onArrival);
     }
 
     boolean hasNext() {
@@ -69,7 +69,7 @@ final class StripeReader implements AutoCloseable {
         releaseBuffers();
         if (!started) {
             started = true;
-            List<ShardSource> preferred = sources.preferred(wanted);
+            List<ShardReadState> preferred = sources.preferred(wanted);
             preferred.forEach(source -> start(source, next));
             if (wanted.isEmpty() || preferred.size() < wanted.size()) {
                 requestReplacements(next);
@@ -86,7 +86,7 @@ final class StripeReader implements AutoCloseable {
         return array;
     }
 
-    private void start(ShardSource source, int stripe) {
+    private void start(ShardReadState source, int stripe) {
         source.start(stripe, end - stripe);
     }
 
@@ -99,8 +99,8 @@ final class StripeReader implements AutoCloseable {
     private boolean requestReplacements(int stripe) {
         int slow = (int) late.stream().filter(source -> !source.has(stripe)).count();
         int missing = blob.scheme().data() - sources.active().size() + slow;
-        List<ShardSource> reserves = sources.reserves();
-        List<ShardSource> requested =
+        List<ShardReadState> reserves = sources.reserves();
+        List<ShardReadState> requested =
                 reserves.stream().limit(Math.max(0, missing)).toList();
         if (!isComplete(sources.active())) {
             requested.forEach(source -> start(source, stripe));
@@ -115,7 +115,7 @@ final class StripeReader implements AutoCloseable {
      * The number of requests that replace drives already known to be slow from other reads. They do not count against
      * the budget, since a new read would avoid those drives too.
      */
-    private int insteadOfSlowDrives(List<ShardSource> requested, int stripe) {
+    private int insteadOfSlowDrives(List<ShardReadState> requested, int stripe) {
         long slow = late.stream()
                 .filter(source -> !source.has(stripe) && isKnownToBeSlow(source))
                 .count();
@@ -124,7 +124,7 @@ final class StripeReader implements AutoCloseable {
         return (int) Math.min(slow, good);
     }
 
-    private boolean isKnownToBeSlow(ShardSource source) {
+    private boolean isKnownToBeSlow(ShardReadState source) {
         return context.slowDrives().isSlow(source.shard().drive());
     }
 
@@ -142,7 +142,7 @@ final class StripeReader implements AutoCloseable {
                 throw new TooFewShardsException(blob, sources.active().size(), damages);
             }
             long wakeUp = Math.min(Math.min(nextHedge, nextDownCheck), deadline);
-            ShardSource.Arrival arrival = poll(wakeUp - System.nanoTime());
+            ShardReadState.Arrival arrival = poll(wakeUp - System.nanoTime());
             long now = System.nanoTime();
             if (arrival != null) {
                 handle(arrival, stripe, arrival.source().waitedNanos(waitStart, now));
@@ -162,14 +162,14 @@ final class StripeReader implements AutoCloseable {
     }
 
     /** Returns the awaited sources on drives that are considered down and have exceeded their shorter timeout. */
-    private List<ShardSource> awaitedFromDownDrives(int stripe, long waitStart, long now) {
+    private List<ShardReadState> awaitedFromDownDrives(int stripe, long waitStart, long now) {
         return awaitedLongerThan(context.settings().downTimeout(), stripe, waitStart, now).stream()
                 .filter(source ->
                         !context.drives().isLikelyReachable(source.shard().drive()))
                 .toList();
     }
 
-    private List<ShardSource> awaitedLongerThan(Duration timeout, int stripe, long waitStart, long now) {
+    private List<ShardReadState> awaitedLongerThan(Duration timeout, int stripe, long waitStart, long now) {
         return sources.awaited(stripe).stream()
                 .filter(source -> source.waitedNanos(waitStart, now) >= timeout.toNanos())
                 .toList();
@@ -182,12 +182,12 @@ final class StripeReader implements AutoCloseable {
                 .orElse(0);
     }
 
-    private void timeOut(List<ShardSource> timedOut, Duration timeout, int stripe) {
+    private void timeOut(List<ShardReadState> timedOut, Duration timeout, int stripe) {
         ShardException failure = new ShardException(ShardFailure.UNREACHABLE, "no unit within " + timeout);
         timedOut.forEach(source -> onFailure(source, failure, stripe));
     }
 
-    private ShardSource.@Nullable Arrival poll(long nanos) {
+    private ShardReadState.@Nullable Arrival poll(long nanos) {
         try {
             return arrivals.poll(nanos);
         } catch (InterruptedException _) {
@@ -200,8 +200,8 @@ final class StripeReader implements AutoCloseable {
         return slots.size() >= blob.scheme().data() || (!wanted.isEmpty() && slots.containsAll(wanted));
     }
 
-    private void handle(ShardSource.Arrival arrival, int stripe, long waitedNanos) {
-        ShardSource source = arrival.source();
+    private void handle(ShardReadState.Arrival arrival, int stripe, long waitedNanos) {
+        ShardReadState source = arrival.source();
         FetchedShardUnit unit = arrival.unit();
         if (!source.expects(arrival)) {
             if (unit != null) {
@@ -233,7 +233,7 @@ final class StripeReader implements AutoCloseable {
         }
     }
 
-    private void onFailure(ShardSource source, ShardException failure, int stripe) {
+    private void onFailure(ShardReadState source, ShardException failure, int stripe) {
         ShardDamage damage = new ShardDamage(blob.blob(), source.slot(), source.shard(), failure.failure());
         source.fail(damage.isLoss());
         late.remove(source);
@@ -252,7 +252,7 @@ final class StripeReader implements AutoCloseable {
                 ? wanted
                 : first(present, blob.scheme().data());
         Stripe result = new Stripe(stripe, blob.scheme().shards(), used, stripes.unitLength(stripe), this::lease);
-        for (ShardSource source : sources.all()) {
+        for (ShardReadState source : sources.all()) {
             if (source.isActive() && used.contains(source.slot())) {
                 PooledBytes bytes = source.take().bytes();
                 pooled.add(bytes);
@@ -286,13 +286,13 @@ final class StripeReader implements AutoCloseable {
     @Override
     public void close() {
         releaseBuffers();
-        sources.all().forEach(ShardSource::retire);
+        sources.all().forEach(ShardReadState::retire);
         closed = true;
         releaseArrivals();
     }
 
     /** Called on a thread of the drive's connection. */
-    private void onArrival(ShardSource.Arrival arrival) {
+    private void onArrival(ShardReadState.Arrival arrival) {
         arrivals.add(arrival);
         if (closed) {
             releaseArrivals();
@@ -300,7 +300,7 @@ final class StripeReader implements AutoCloseable {
     }
 
     private void releaseArrivals() {
-        for (ShardSource.Arrival arrival = arrivals.poll(); arrival != null; arrival = arrivals.poll()) {
+        for (ShardReadState.Arrival arrival = arrivals.poll(); arrival != null; arrival = arrivals.poll()) {
             if (arrival.unit() != null) {
                 arrival.unit().bytes().release();
             }

@@ -16,10 +16,10 @@ import java.util.concurrent.TimeoutException;
 
 /** Reconstructs a shard from any {@code k} others, or copies it if it only moves, one stripe at a time. */
 final class StripedRepairer implements BlobRepairer {
-    private final SharedComponents context;
+    private final BlobIoComponents context;
     private final InstantSource clock;
 
-    StripedRepairer(SharedComponents context, InstantSource clock) {
+    StripedRepairer(BlobIoComponents context, InstantSource clock) {
         this.context = context;
         this.clock = clock;
     }

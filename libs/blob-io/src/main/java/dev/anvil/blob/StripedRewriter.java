@@ -16,10 +16,10 @@ import java.util.Set;
 final class StripedRewriter implements BlobRewriter {
     private final BlobReader reader;
     private final BlobWriter writer;
-    private final SharedComponents context;
+    private final BlobIoComponents context;
     private final InstantSource clock;
 
-    StripedRewriter(BlobReader reader, BlobWriter writer, SharedComponents context, InstantSource clock) {
+    StripedRewriter(BlobReader reader, BlobWriter writer, BlobIoComponents context, InstantSource clock) {
         this.reader = reader;
         this.writer = writer;
         this.context = context;

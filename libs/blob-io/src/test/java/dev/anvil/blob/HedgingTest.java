@@ -49,7 +49,7 @@ final class HedgingTest {
 
     @Test
     void slowDriveIsAvoidedUntilItRecovers() {
-        SlowDrives slow = new SlowDrives();
+        SlowDriveTracker slow = new SlowDriveTracker();
         DriveId drive = DriveId.create();
         assertThat(slow.mayBePreferred(drive)).isTrue();
         slow.onSlowRead(drive);
@@ -61,7 +61,7 @@ final class HedgingTest {
 
     @Test
     void concurrentSlowReadsIncreaseThePauseOnce() throws InterruptedException {
-        SlowDrives slow = new SlowDrives();
+        SlowDriveTracker slow = new SlowDriveTracker();
         DriveId drive = DriveId.create();
         for (int i = 0; i < 100; i++) {
             slow.onSlowRead(drive);

@@ -48,7 +48,7 @@ public interface ObjectCatalogue {
     /** Deletes at most {@link #MAX_PAGE} objects. The results are in the order of the deletions. */
     List<DeletionResult> deleteAll(BucketId bucket, List<DeletionRequest> deletions);
 
-    CommittedVersion copy(ObjectCopy copy);
+    CommittedVersion copy(ObjectCopyCommit copy);
 
     /** Replaces the tags of exactly this version and returns its id. Refused if it was overwritten in the meantime. */
     VersionId putTags(BucketId bucket, ObjectVersion version, List<Tag> tags);

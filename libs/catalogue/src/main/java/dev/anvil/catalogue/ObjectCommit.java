@@ -16,7 +16,7 @@ public record ObjectCommit(
         BucketId bucket,
         ObjectKey key,
         VersionId version,
-        StoredContent content,
+        UncommittedContent content,
         ObjectAttributes attributes,
         Preconditions preconditions,
         @Nullable AppId writtenBy,

@@ -15,7 +15,7 @@ final class BatchedMd5 implements Md5 {
     private static final byte PADDING_START = (byte) 0x80;
 
     private final MultiBufferMd5 hasher;
-    private final BatchingPolicy batching = new BatchingPolicy();
+    private final Md5BatchingPolicy batching = new Md5BatchingPolicy();
     private final int[] state = {0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476};
     private final byte[] partialBlock = new byte[BLOCK_BYTES];
     private int partialBytes;

@@ -50,7 +50,7 @@ final class MultiBufferMd5 {
     private final int[] offsets = new int[LANES];
 
     private static final class Job {
-        private final BatchingPolicy batching;
+        private final Md5BatchingPolicy batching;
         private final int[] state;
         private final byte[] bytes;
         private final Thread owner = Thread.currentThread();
@@ -60,7 +60,7 @@ final class MultiBufferMd5 {
         private @Nullable Throwable failure;
         private volatile boolean done;
 
-        Job(BatchingPolicy batching, int[] state, byte[] bytes, int offset, int blocks) {
+        Job(Md5BatchingPolicy batching, int[] state, byte[] bytes, int offset, int blocks) {
             this.batching = batching;
             this.state = state;
             this.bytes = bytes;
@@ -70,7 +70,7 @@ final class MultiBufferMd5 {
     }
 
     /** Adds {@code blocks} blocks to the state and returns when they are computed. */
-    void process(BatchingPolicy batching, int[] state, byte[] bytes, int offset, int blocks) {
+    void process(Md5BatchingPolicy batching, int[] state, byte[] bytes, int offset, int blocks) {
         Job own = new Job(batching, state, bytes, offset, blocks);
         batching.setOwner(own.owner);
         submitted.add(own);

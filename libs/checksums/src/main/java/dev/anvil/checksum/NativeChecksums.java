@@ -1,11 +1,11 @@
 package dev.anvil.checksum;
 
-import dev.anvil.nativecode.NativeLibrary;
+import dev.anvil.nativecode.NativeLibraryLoadResult;
 import java.util.List;
 
 /** JNI bindings of the native checksums. The callers in this package check the arguments. */
 final class NativeChecksums {
-    private static final NativeLibrary LIBRARY = NativeLibrary.load(
+    private static final NativeLibraryLoadResult LIBRARY = NativeLibraryLoadResult.load(
             NativeChecksums.class,
             List.of("libanvilchecksums.so"),
             "native checksums",

@@ -135,7 +135,7 @@ class Md5Test {
                 .start(() -> resting.update(bytes, 0, bytes.length));
         awaitRest(digesting);
 
-        assertThatThrownBy(() -> hasher.process(new BatchingPolicy(), new int[0], bytes, 0, 256))
+        assertThatThrownBy(() -> hasher.process(new Md5BatchingPolicy(), new int[0], bytes, 0, 256))
                 .hasRootCauseInstanceOf(ArrayIndexOutOfBoundsException.class);
 
         assertThat(digesting.join(Duration.ofSeconds(30))).isTrue();

@@ -49,7 +49,7 @@ final class CatalogueVerifier {
     CatalogueVerificationResult run() {
         verifyBlobs();
         Map<ByteString, List<CatalogueVerificationResult.StoredObject>> objects =
-                new BlobObjectsLookup(stub).find(List.copyOf(damaged.keySet()));
+                new ObjectsByBlobLookup(stub).find(List.copyOf(damaged.keySet()));
         for (NodeInfo node : ClusterInfo.of(stub.get().getClusterView(GetViewRequest.getDefaultInstance()))
                 .nodes()) {
             for (NodeInfo.Drive drive : node.drives()) {

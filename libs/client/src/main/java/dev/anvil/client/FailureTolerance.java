@@ -4,8 +4,8 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.placement.DriveState;
+import dev.anvil.placement.FailureToleranceSample;
 import dev.anvil.placement.PlacementDrive;
-import dev.anvil.placement.PlacementSample;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,7 +51,7 @@ public record FailureTolerance(
             return Optional.empty();
         }
         RedundancyScheme scheme = RedundancyScheme.forDrives(Math.max(1, drives.size() - lost));
-        PlacementSample sample = new PlacementSample(drives, scheme);
+        FailureToleranceSample sample = new FailureToleranceSample(drives, scheme);
         int perNode = sample.maxShardsPerNode();
         int missingShards = missing.values().stream()
                 .mapToInt(count -> Math.min(count, perNode))

@@ -252,7 +252,7 @@ public final class ObjectServiceClient {
         try {
             return delete(DeleteObjectRequest.newBuilder().setIfMatch(etag), bucket, key);
         } catch (StatusRuntimeException e) {
-            if (RefusalTrailer.reasonOf(e).equals("PRECONDITION_FAILED")) {
+            if (RefusalReasonTrailer.reasonOf(e).equals("PRECONDITION_FAILED")) {
                 return false;
             }
             throw e;

@@ -1,6 +1,6 @@
 package dev.anvil.client;
 
-import static dev.anvil.model.RequestDurations.LIMITS_MILLIS;
+import static dev.anvil.model.RequestDurationHistogram.LIMITS_MILLIS;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param requests the number of all requests, also of those that failed
  * @param clientErrors requests that were refused because of their content
- * @param durations the number of requests by duration, up to each limit of {@code RequestDurations} and above
+ * @param durations the number of requests by duration, up to each limit of {@code RequestDurationHistogram} and above
  * @param maxMillis no request took longer; 0 if unknown
  * @param usedBytes the used space of the drives at the end
  */

@@ -3,7 +3,7 @@ package dev.anvil.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.metadata.v1.TrafficSample;
-import dev.anvil.model.RequestDurations;
+import dev.anvil.model.RequestDurationHistogram;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,10 +37,10 @@ class TrafficStatisticsTest {
     @ValueSource(longs = {3, 620, 6_200, 8_600, 11_000, 95_000})
     void percentileOfASlowRequestIsCloseToItsDuration(long millis) {
         TrafficSample.Builder sample = TrafficSample.newBuilder().setMaxMillis((double) millis);
-        long bucket = RequestDurations.LIMITS_MILLIS.stream()
+        long bucket = RequestDurationHistogram.LIMITS_MILLIS.stream()
                 .filter(limit -> limit < millis)
                 .count();
-        for (int i = 0; i <= RequestDurations.LIMITS_MILLIS.size(); i++) {
+        for (int i = 0; i <= RequestDurationHistogram.LIMITS_MILLIS.size(); i++) {
             sample.addDurations(i == 0 ? 9 : i == bucket ? 1 : 0);
         }
 

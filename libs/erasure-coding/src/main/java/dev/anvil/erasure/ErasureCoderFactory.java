@@ -50,7 +50,7 @@ public final class ErasureCoderFactory {
                             e);
                 }
             }
-            case WORDS, TABLE -> new ErasureCoderFactory(new WordKernel(), "selected in the settings");
+            case WORDS, TABLE -> new ErasureCoderFactory(new PlainJavaKernel(), "selected in the settings");
         };
     }
 
@@ -61,13 +61,14 @@ public final class ErasureCoderFactory {
         }
         if (!hasC2Compiler()) {
             return new ErasureCoderFactory(
-                    new WordKernel(), MISSING_ISA_L + "; the Vector API requires the C2 compiler of the JVM");
+                    new PlainJavaKernel(), MISSING_ISA_L + "; the Vector API requires the C2 compiler of the JVM");
         }
         try {
             return new ErasureCoderFactory(new VectorKernel(), MISSING_ISA_L);
         } catch (LinkageError _) {
             return new ErasureCoderFactory(
-                    new WordKernel(), MISSING_ISA_L + "; the Vector API requires --add-modules jdk.incubator.vector");
+                    new PlainJavaKernel(),
+                    MISSING_ISA_L + "; the Vector API requires --add-modules jdk.incubator.vector");
         }
     }
 
@@ -85,7 +86,7 @@ public final class ErasureCoderFactory {
      * data has to be reconstructed from it.
      */
     static boolean isCorrect(CodingKernel kernel) {
-        boolean correct = Arrays.deepEquals(parityOfCheckStripe(kernel), parityOfCheckStripe(new WordKernel()));
+        boolean correct = Arrays.deepEquals(parityOfCheckStripe(kernel), parityOfCheckStripe(new PlainJavaKernel()));
         if (!correct) {
             LOG.warn("Coder {} is not used, because it computes wrong parity on this machine", kernel.name());
         }
@@ -129,7 +130,7 @@ public final class ErasureCoderFactory {
         return coders.computeIfAbsent(
                 new UnitCounts(dataUnits, parityUnits),
                 units -> units.dataUnits() == 1
-                        ? new CopyCoder(units.parityUnits())
+                        ? new PlainCopyCoder(units.parityUnits())
                         : new MatrixCoder(kernel, units.dataUnits(), units.parityUnits()));
     }
 

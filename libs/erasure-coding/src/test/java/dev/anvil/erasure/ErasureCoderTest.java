@@ -170,7 +170,7 @@ final class ErasureCoderTest {
 
     @Test
     void kernelWithWrongProductsIsRejected() {
-        CodingKernel correct = new WordKernel();
+        CodingKernel correct = new PlainJavaKernel();
         CodingKernel wrong = new CodingKernel() {
             @Override
             public String name() {

@@ -14,13 +14,13 @@ import java.util.Optional;
 public final class SelectExecution {
     private final SelectRequest request;
     private final Query query;
-    private final EventStream events;
+    private final SelectEventStreamWriter events;
     private final QueryDeadline deadline = new QueryDeadline(System::nanoTime);
 
     public SelectExecution(SelectRequest request, Query query, OutputStream out) {
         this.request = request;
         this.query = query;
-        this.events = new EventStream(out, request.output(), request.progress(), System::nanoTime);
+        this.events = new SelectEventStreamWriter(out, request.output(), request.progress(), System::nanoTime);
     }
 
     /**
@@ -29,7 +29,7 @@ public final class SelectExecution {
      */
     public void run(InputStream content) throws IOException {
         try {
-            select(reader(new ObjectContentStream(content, request.compression(), events, deadline)));
+            select(reader(new DecompressingObjectStream(content, request.compression(), events, deadline)));
             events.end();
         } catch (S3ErrorException e) {
             fail(e, e);

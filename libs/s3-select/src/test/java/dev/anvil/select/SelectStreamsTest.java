@@ -33,8 +33,8 @@ final class SelectStreamsTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final AtomicLong clock = new AtomicLong();
 
-    private EventStream events(boolean progress) {
-        return new EventStream(out, new ResultFormat.Csv(CsvFormat.DEFAULT, false), progress, clock::get);
+    private SelectEventStreamWriter events(boolean progress) {
+        return new SelectEventStreamWriter(out, new ResultFormat.Csv(CsvFormat.DEFAULT, false), progress, clock::get);
     }
 
     private String sentEvents() {
@@ -64,7 +64,7 @@ final class SelectStreamsTest {
     @Test
     void sendsAnEventEverySecond() throws IOException {
         for (boolean progress : new boolean[] {false, true}) {
-            EventStream events = events(progress);
+            SelectEventStreamWriter events = events(progress);
             events.keepAlive();
             assertThat(out.size()).isZero();
             clock.addAndGet(Duration.ofSeconds(1).toNanos());
@@ -96,7 +96,7 @@ final class SelectStreamsTest {
                 return 0;
             }
         };
-        assertThat(new ObjectContentStream(withoutLookahead, Compression.GZIP, events(false), deadline()))
+        assertThat(new DecompressingObjectStream(withoutLookahead, Compression.GZIP, events(false), deadline()))
                 .hasContent("first second");
     }
 
@@ -110,7 +110,7 @@ final class SelectStreamsTest {
         InputStream compressed = new ByteArrayInputStream(gzip("\n".repeat(1 << 20)));
         QueryDeadline deadline = new QueryDeadline(
                 () -> clock.addAndGet(QueryDeadline.MAX_DURATION.dividedBy(20).toNanos()));
-        RowReader records = csv(new ObjectContentStream(compressed, Compression.GZIP, events(false), deadline));
+        RowReader records = csv(new DecompressingObjectStream(compressed, Compression.GZIP, events(false), deadline));
         assertThatThrownBy(records::next)
                 .isInstanceOfSatisfying(
                         S3ErrorException.class,

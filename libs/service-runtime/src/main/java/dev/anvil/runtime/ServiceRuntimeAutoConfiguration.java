@@ -12,7 +12,7 @@ import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.failure.GrpcServerExceptionHandler;
 import dev.anvil.runtime.memory.MemoryAccountMeters;
 import dev.anvil.runtime.memory.MemoryBudget;
-import dev.anvil.runtime.request.CallTimer;
+import dev.anvil.runtime.request.GrpcCallMetricsInterceptor;
 import dev.anvil.runtime.request.RequestIdServerInterceptor;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
@@ -123,8 +123,8 @@ public class ServiceRuntimeAutoConfiguration {
     @Bean
     @GlobalServerInterceptor
     @Order(-1)
-    CallTimer callTimer(ObjectProvider<MeterRegistry> meters) {
-        return new CallTimer(meters.getIfAvailable(CompositeMeterRegistry::new));
+    GrpcCallMetricsInterceptor callTimer(ObjectProvider<MeterRegistry> meters) {
+        return new GrpcCallMetricsInterceptor(meters.getIfAvailable(CompositeMeterRegistry::new));
     }
 
     @Bean

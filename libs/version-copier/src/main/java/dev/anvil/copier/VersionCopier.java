@@ -18,8 +18,8 @@ import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.Checksum.Algorithm;
 import dev.anvil.runtime.failure.ServiceFailure;
-import dev.anvil.s3.http.EncodedHeaders;
 import dev.anvil.s3.http.ReplicaHeaders;
+import dev.anvil.s3.http.Rfc2047HeaderCodec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -275,7 +275,7 @@ public final class VersionCopier {
             }
             restore(unreplicated, headers);
         }
-        EncodedHeaders.encode(headers.headers()).forEach(headers::putHeader);
+        Rfc2047HeaderCodec.encode(headers.headers()).forEach(headers::putHeader);
         return headers;
     }
 

@@ -1,7 +1,7 @@
 package dev.anvil.membership.gossip;
 
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.OperatorIntent;
+import dev.anvil.membership.view.OperatorNodeRequest;
 import java.time.Instant;
 import java.util.List;
 
@@ -30,7 +30,7 @@ public record MemberHeartbeat(
         SelfReportedStatus status,
         List<NodeEntry> services,
         List<FailureReport> failureReports,
-        List<OperatorIntent> intents,
+        List<OperatorNodeRequest> intents,
         List<NodeEntry> lost) {
     static final int MAX_ADDRESSES = 16;
     static final int MAX_SERVICES = 10_000;
@@ -61,7 +61,7 @@ public record MemberHeartbeat(
         }
     }
 
-    public MemberHeartbeat with(List<OperatorIntent> currentIntents, List<NodeEntry> lostNodes) {
+    public MemberHeartbeat with(List<OperatorNodeRequest> currentIntents, List<NodeEntry> lostNodes) {
         return new MemberHeartbeat(
                 peer,
                 addresses,

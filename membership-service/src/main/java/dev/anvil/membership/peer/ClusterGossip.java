@@ -16,7 +16,7 @@ import dev.anvil.membership.gossip.MessageDropReason;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.ConcurrentRoster;
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.OperatorIntent;
+import dev.anvil.membership.view.OperatorNodeRequest;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.log.LogRateLimiter;
@@ -69,7 +69,7 @@ public final class ClusterGossip implements AutoCloseable {
     private final Gossip gossip;
     private final MemberHeartbeatCodec codec;
     private final DroppedMessageCounts droppedMessages;
-    private final ClusterAdmission admission;
+    private final GossipPeerAuthenticator admission;
     private final MemberPinger pings;
     private final ClusterConnections connections;
     private final AnnouncedAddressMonitor reachability;
@@ -82,7 +82,7 @@ public final class ClusterGossip implements AutoCloseable {
     private final OperatorRequestsFile operatorRequestsFile;
     private final LostNodesFile lostNodesFile;
     private List<NodeEntry> lastPublished = List.of();
-    private List<OperatorIntent> lastIntents = List.of();
+    private List<OperatorNodeRequest> lastIntents = List.of();
     private List<NodeEntry> lastLostNodes = List.of();
     private Instant startedAt = Instant.MAX;
 
@@ -103,7 +103,7 @@ public final class ClusterGossip implements AutoCloseable {
         this.droppedMessages = new DroppedMessageCounts(clock, meters);
         this.codec = new MemberHeartbeatCodec(secret, settings.region());
         this.gossip = Gossip.startOn(host, GossipSettings.DEFAULT.byAdmissionOnly());
-        this.admission = new ClusterAdmission(
+        this.admission = new GossipPeerAuthenticator(
                 host,
                 gossip,
                 secret,
@@ -282,7 +282,7 @@ public final class ClusterGossip implements AutoCloseable {
         }
     }
 
-    private void saveIntents(List<OperatorIntent> intents) {
+    private void saveIntents(List<OperatorNodeRequest> intents) {
         if (!intents.equals(lastIntents)) {
             lastIntents = intents;
             operatorRequestsFile.write(intents);

@@ -5,7 +5,7 @@ import dev.anvil.membership.v1.Node;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.MembershipView;
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.OperatorIntent;
+import dev.anvil.membership.view.OperatorNodeRequest;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.RegionName;
@@ -70,7 +70,7 @@ public final class ClusterProtoConverter {
                 .build();
     }
 
-    static dev.anvil.membership.v1.Intent intent(OperatorIntent intent) {
+    static dev.anvil.membership.v1.Intent intent(OperatorNodeRequest intent) {
         return dev.anvil.membership.v1.Intent.newBuilder()
                 .setNodeId(intent.node().toString())
                 .setState(
@@ -84,8 +84,8 @@ public final class ClusterProtoConverter {
                 .build();
     }
 
-    static OperatorIntent intent(dev.anvil.membership.v1.Intent intent) {
-        return new OperatorIntent(
+    static OperatorNodeRequest intent(dev.anvil.membership.v1.Intent intent) {
+        return new OperatorNodeRequest(
                 NodeId.parse(intent.getNodeId()),
                 requestedState(intent.getState()),
                 Instant.ofEpochMilli(intent.getAtMillis()),
@@ -93,11 +93,11 @@ public final class ClusterProtoConverter {
     }
 
     /** Converts an operator's request. */
-    public static OperatorIntent.RequestedState requestedState(dev.anvil.membership.v1.NodeState state) {
+    public static OperatorNodeRequest.RequestedState requestedState(dev.anvil.membership.v1.NodeState state) {
         return switch (state) {
-            case NODE_STATE_UP -> OperatorIntent.RequestedState.SERVE;
-            case NODE_STATE_DRAINING -> OperatorIntent.RequestedState.DRAIN;
-            case NODE_STATE_DECOMMISSIONED -> OperatorIntent.RequestedState.DECOMMISSION;
+            case NODE_STATE_UP -> OperatorNodeRequest.RequestedState.SERVE;
+            case NODE_STATE_DRAINING -> OperatorNodeRequest.RequestedState.DRAIN;
+            case NODE_STATE_DECOMMISSIONED -> OperatorNodeRequest.RequestedState.DECOMMISSION;
             case NODE_STATE_UNSPECIFIED,
                     NODE_STATE_JOINING,
                     NODE_STATE_SUSPECT,

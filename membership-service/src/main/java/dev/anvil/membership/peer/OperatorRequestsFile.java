@@ -1,6 +1,6 @@
 package dev.anvil.membership.peer;
 
-import dev.anvil.membership.view.OperatorIntent;
+import dev.anvil.membership.view.OperatorNodeRequest;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import java.io.IOException;
@@ -27,7 +27,7 @@ final class OperatorRequestsFile {
         this.file = file.toAbsolutePath();
     }
 
-    List<OperatorIntent> read() {
+    List<OperatorNodeRequest> read() {
         try {
             return Files.exists(file)
                     ? Files.readAllLines(file).stream()
@@ -40,16 +40,16 @@ final class OperatorRequestsFile {
         }
     }
 
-    private static OperatorIntent parse(String line) {
+    private static OperatorNodeRequest parse(String line) {
         String[] fields = line.split(" ", -1);
-        return new OperatorIntent(
+        return new OperatorNodeRequest(
                 NodeId.parse(fields[0]),
-                OperatorIntent.RequestedState.valueOf(fields[1]),
+                OperatorNodeRequest.RequestedState.valueOf(fields[1]),
                 Instant.ofEpochMilli(Long.parseLong(fields[2])),
                 Stream.of(fields).skip(3).map(DriveId::parse).collect(Collectors.toSet()));
     }
 
-    void write(List<OperatorIntent> intents) {
+    void write(List<OperatorNodeRequest> intents) {
         Path temporaryFile = file.resolveSibling("intents.new");
         try {
             Files.writeString(

@@ -5,7 +5,7 @@ import dev.anvil.membership.peer.ClusterProtoConverter;
 import dev.anvil.membership.peer.OwnNodeId;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.ConcurrentRoster;
-import dev.anvil.membership.view.FailureTimings;
+import dev.anvil.membership.view.SilentNodeTimeouts;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
@@ -51,7 +51,7 @@ class MembershipConfiguration {
 
     @Bean
     BackgroundTask heartbeat(ConcurrentRoster roster, SelfAnnouncementSupplier self, MembershipSettings settings) {
-        FailureTimings timings = settings.timings();
+        SilentNodeTimeouts timings = settings.timings();
         PeriodicRosterUpdater ticker = new PeriodicRosterUpdater(
                 roster, self, new NodeStateChangeLogger(timings.suspectAfter(), timings.pruneAfter()));
         return BackgroundTask.every(PeriodicRosterUpdater.INTERVAL, "membership-heartbeat", ticker::tick);

@@ -12,7 +12,7 @@ import dev.anvil.membership.v1.SetNodeStateRequest;
 import dev.anvil.membership.view.ConcurrentRoster;
 import dev.anvil.membership.view.MembershipView;
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.OperatorIntent;
+import dev.anvil.membership.view.OperatorNodeRequest;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -35,7 +35,7 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
     private final Function<MembershipView, ClusterView> toMessage;
     private final RefusedAnnouncementStatusConverter refusals;
     private final InstantSource clock;
-    private final Set<RegisterStream> streams = ConcurrentHashMap.newKeySet();
+    private final Set<RegistrationStreamHandler> streams = ConcurrentHashMap.newKeySet();
     private volatile boolean closing;
 
     MembershipService(
@@ -60,7 +60,7 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
                     "TOO_MANY_STREAMS",
                     "this member already has " + MAX_STREAMS + " registered services");
         }
-        RegisterStream stream = new RegisterStream(
+        RegistrationStreamHandler stream = new RegistrationStreamHandler(
                 roster, toMessage, (ServerCallStreamObserver<ClusterView>) responses, refusals, streams::remove);
         streams.add(stream);
         stream.open();
@@ -85,12 +85,12 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
                     "NO_SUCH_NODE",
                     "unknown node " + node + ": list the nodes with `anvil admin nodes list`");
         }
-        OperatorIntent.RequestedState requestedState = ClusterProtoConverter.requestedState(request.getState());
-        roster.addIntent(new OperatorIntent(
+        OperatorNodeRequest.RequestedState requestedState = ClusterProtoConverter.requestedState(request.getState());
+        roster.addIntent(new OperatorNodeRequest(
                 node,
                 requestedState,
                 clock.instant(),
-                requestedState == OperatorIntent.RequestedState.DECOMMISSION ? drivesOf(node) : Set.of()));
+                requestedState == OperatorNodeRequest.RequestedState.DECOMMISSION ? drivesOf(node) : Set.of()));
         responses.onNext(toMessage.apply(roster.view()));
         responses.onCompleted();
     }
@@ -121,6 +121,6 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
     /** Ends all streams during shutdown, so that their services connect to another member immediately. */
     void closeStreams() {
         closing = true;
-        streams.forEach(RegisterStream::closeForShutdown);
+        streams.forEach(RegistrationStreamHandler::closeForShutdown);
     }
 }

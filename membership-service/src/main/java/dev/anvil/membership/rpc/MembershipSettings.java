@@ -1,6 +1,6 @@
 package dev.anvil.membership.rpc;
 
-import dev.anvil.membership.view.FailureTimings;
+import dev.anvil.membership.view.SilentNodeTimeouts;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.RegionSettingParser;
@@ -30,9 +30,9 @@ record MembershipSettings(
         return RegionSettingParser.parse(region);
     }
 
-    FailureTimings timings() {
+    SilentNodeTimeouts timings() {
         try {
-            return new FailureTimings(suspectAfter, downAfter, pruneAfter, settleFor, useEvery);
+            return new SilentNodeTimeouts(suspectAfter, downAfter, pruneAfter, settleFor, useEvery);
         } catch (IllegalArgumentException e) {
             throw new InvalidSettingException("anvil.membership", "invalid order", String.valueOf(e.getMessage()));
         }

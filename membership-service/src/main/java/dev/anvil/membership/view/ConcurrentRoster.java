@@ -20,7 +20,7 @@ public final class ConcurrentRoster {
     private long nextRegistrationId = 1;
     private volatile MembershipView current;
 
-    public ConcurrentRoster(FailureTimings timings, InstantSource clock) {
+    public ConcurrentRoster(SilentNodeTimeouts timings, InstantSource clock) {
         this.clock = clock;
         this.roster = new Roster(timings, clock.instant());
         this.current = roster.view();
@@ -59,11 +59,11 @@ public final class ConcurrentRoster {
     }
 
     /** Accepts the request of an operator, received by this or another member. */
-    public void addIntent(OperatorIntent intent) {
+    public void addIntent(OperatorNodeRequest intent) {
         change(() -> roster.addIntent(intent, clock.instant()));
     }
 
-    public List<OperatorIntent> intents() {
+    public List<OperatorNodeRequest> intents() {
         lock.lock();
         try {
             return roster.intents();

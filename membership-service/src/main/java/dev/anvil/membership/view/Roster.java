@@ -40,10 +40,10 @@ final class Roster {
     /** Limits the size of the gossip messages. */
     static final int MAX_INTENTS = 1_000;
 
-    private final FailureTimings timings;
+    private final SilentNodeTimeouts timings;
     private Instant startedAt;
     private final Map<String, Entry> entries = new TreeMap<>();
-    private final Map<String, OperatorIntent> intents = new TreeMap<>();
+    private final Map<String, OperatorNodeRequest> intents = new TreeMap<>();
     private final LostNodes lost = new LostNodes();
     private List<NodeEntry> remoteNodes = List.of();
     private Set<String> unreachableAddresses = Set.of();
@@ -53,7 +53,7 @@ final class Roster {
     private boolean usageChanged;
     private Instant publishedAt;
 
-    Roster(FailureTimings timings, Instant startedAt) {
+    Roster(SilentNodeTimeouts timings, Instant startedAt) {
         this.timings = timings;
         this.startedAt = startedAt;
         // The current time as start value ensures that versions increase over restarts.
@@ -144,7 +144,7 @@ final class Roster {
 
     private boolean isGivenUp(Announcement announcement) {
         return intents.values().stream()
-                .anyMatch(intent -> intent.requestedState() == OperatorIntent.RequestedState.DECOMMISSION
+                .anyMatch(intent -> intent.requestedState() == OperatorNodeRequest.RequestedState.DECOMMISSION
                         && intent.appliesTo(announcement));
     }
 
@@ -256,9 +256,9 @@ final class Roster {
     }
 
     /** Accepts an operator's request if it is newer than the last one for the node. */
-    void addIntent(OperatorIntent intent, Instant now) {
+    void addIntent(OperatorNodeRequest intent, Instant now) {
         String key = intent.node().toString();
-        OperatorIntent known = intents.get(key);
+        OperatorNodeRequest known = intents.get(key);
         boolean isNewer =
                 known == null ? intents.size() < MAX_INTENTS : intent.at().isAfter(known.at());
         if (isNewer) {
@@ -267,13 +267,13 @@ final class Roster {
         }
     }
 
-    List<OperatorIntent> intents() {
+    List<OperatorNodeRequest> intents() {
         return List.copyOf(intents.values());
     }
 
     private NodeEntry applyIntents(NodeEntry member) {
         NodeEntry result = member;
-        for (OperatorIntent intent : intents.values()) {
+        for (OperatorNodeRequest intent : intents.values()) {
             result = intent.appliesTo(member.announcement()) ? intent.applyTo(result) : result;
         }
         return result;

@@ -19,9 +19,9 @@ import dev.anvil.membership.gossip.MemberId;
 import dev.anvil.membership.gossip.SelfReportedStatus;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.ConcurrentRoster;
-import dev.anvil.membership.view.FailureTimings;
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.OperatorIntent;
+import dev.anvil.membership.view.OperatorNodeRequest;
+import dev.anvil.membership.view.SilentNodeTimeouts;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -75,7 +75,7 @@ class ClusterGossipIT {
         final Path data = folder.resolve(node.toString());
         final SimpleMeterRegistry meters = new SimpleMeterRegistry();
         final ConcurrentRoster roster = new ConcurrentRoster(
-                new FailureTimings(
+                new SilentNodeTimeouts(
                         Duration.ofSeconds(60),
                         Duration.ofSeconds(70),
                         Duration.ofMinutes(10),
@@ -117,8 +117,8 @@ class ClusterGossipIT {
         }
 
         /** Returns when the member has processed and stored the request. */
-        void request(OperatorIntent.RequestedState requestedState) {
-            roster.addIntent(new OperatorIntent(node, requestedState, Instant.now(), Set.of()));
+        void request(OperatorNodeRequest.RequestedState requestedState) {
+            roster.addIntent(new OperatorNodeRequest(node, requestedState, Instant.now(), Set.of()));
             await(() -> {
                 try {
                     Path intents = data.resolve("intents");
@@ -155,10 +155,10 @@ class ClusterGossipIT {
         Participant third = new Participant(OURS, second.gossip.address());
         await(() -> first.upNodes() == 3 && second.upNodes() == 3 && third.upNodes() == 3);
         third.roster.addIntent(
-                new OperatorIntent(first.node, OperatorIntent.RequestedState.DRAIN, Instant.now(), Set.of()));
+                new OperatorNodeRequest(first.node, OperatorNodeRequest.RequestedState.DRAIN, Instant.now(), Set.of()));
         await(() -> second.roster.view().count(NodeRole.GATEWAY, NodeState.DRAINING) == 1);
         third.roster.addIntent(
-                new OperatorIntent(first.node, OperatorIntent.RequestedState.SERVE, Instant.now(), Set.of()));
+                new OperatorNodeRequest(first.node, OperatorNodeRequest.RequestedState.SERVE, Instant.now(), Set.of()));
         await(() -> first.upNodes() == 3 && second.upNodes() == 3);
         Announcement drives = new Announcement(
                 NodeId.create(),
@@ -211,8 +211,8 @@ class ClusterGossipIT {
     void memberPublishesNothingWhileItIsAlone() throws InterruptedException {
         Participant first = new Participant(OURS, "");
 
-        first.request(OperatorIntent.RequestedState.DRAIN);
-        first.request(OperatorIntent.RequestedState.SERVE);
+        first.request(OperatorNodeRequest.RequestedState.DRAIN);
+        first.request(OperatorNodeRequest.RequestedState.SERVE);
 
         assertThat(first.gossip.gossipCount(GossipMetric.PUBLISHED)).isZero();
         Participant second = new Participant(OURS, first.gossip.address());
@@ -310,7 +310,7 @@ class ClusterGossipIT {
         Gossip gossip = Gossip.startOn(host, GossipSettings.DEFAULT.byAdmissionOnly());
         open.add(gossip);
         LogRateLimiter logLimiter = new LogRateLimiter(InstantSource.system());
-        ClusterAdmission admission = new ClusterAdmission(
+        GossipPeerAuthenticator admission = new GossipPeerAuthenticator(
                 host,
                 gossip,
                 OURS,

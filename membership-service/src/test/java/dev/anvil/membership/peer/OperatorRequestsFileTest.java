@@ -2,7 +2,7 @@ package dev.anvil.membership.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.membership.view.OperatorIntent;
+import dev.anvil.membership.view.OperatorNodeRequest;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import java.io.IOException;
@@ -22,12 +22,13 @@ class OperatorRequestsFileTest {
 
     @Test
     void requestsSurviveARestart() {
-        List<OperatorIntent> intents = List.of(
-                new OperatorIntent(NodeId.create(), OperatorIntent.RequestedState.DRAIN, WHEN, Set.of()),
-                new OperatorIntent(NodeId.create(), OperatorIntent.RequestedState.SERVE, WHEN.plusMillis(1), Set.of()),
-                new OperatorIntent(
+        List<OperatorNodeRequest> intents = List.of(
+                new OperatorNodeRequest(NodeId.create(), OperatorNodeRequest.RequestedState.DRAIN, WHEN, Set.of()),
+                new OperatorNodeRequest(
+                        NodeId.create(), OperatorNodeRequest.RequestedState.SERVE, WHEN.plusMillis(1), Set.of()),
+                new OperatorNodeRequest(
                         NodeId.create(),
-                        OperatorIntent.RequestedState.DECOMMISSION,
+                        OperatorNodeRequest.RequestedState.DECOMMISSION,
                         WHEN,
                         Set.of(DriveId.create(), DriveId.create())));
         Path path = folder.resolve("intents");

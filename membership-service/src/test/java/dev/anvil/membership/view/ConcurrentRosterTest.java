@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 class ConcurrentRosterTest {
-    private static final FailureTimings TIMINGS = new FailureTimings(
+    private static final SilentNodeTimeouts TIMINGS = new SilentNodeTimeouts(
             Duration.ofSeconds(3), Duration.ofSeconds(10), Duration.ofMinutes(10), Duration.ZERO, Duration.ZERO);
 
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);

@@ -18,7 +18,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RosterTest {
-    private static final FailureTimings TIMINGS = new FailureTimings(
+    private static final SilentNodeTimeouts TIMINGS = new SilentNodeTimeouts(
             Duration.ofSeconds(3),
             Duration.ofSeconds(10),
             Duration.ofMinutes(10),
@@ -91,7 +91,8 @@ class RosterTest {
         Roster givenUp = new Roster(TIMINGS, start);
         lose(givenUp);
         givenUp.addIntent(
-                new OperatorIntent(node, OperatorIntent.RequestedState.DECOMMISSION, at(700), Set.of(drive.id())),
+                new OperatorNodeRequest(
+                        node, OperatorNodeRequest.RequestedState.DECOMMISSION, at(700), Set.of(drive.id())),
                 at(700));
         assertThat(givenUp.view().members())
                 .as("workers repair the shards of the lost drive at once")
@@ -251,27 +252,34 @@ class RosterTest {
     @Test
     void latestRequestOfAnOperatorApplies() {
         roster.announce(first, storage("a:1", drive), at(1));
-        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.DRAIN, at(2), Set.of()), at(2));
+        roster.addIntent(
+                new OperatorNodeRequest(node, OperatorNodeRequest.RequestedState.DRAIN, at(2), Set.of()), at(2));
         assertThat(only()).isEqualTo(new NodeEntry(storage("a:1", drive), NodeState.DRAINING, at(2)));
 
-        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.DECOMMISSION, at(1), Set.of()), at(3));
+        roster.addIntent(
+                new OperatorNodeRequest(node, OperatorNodeRequest.RequestedState.DECOMMISSION, at(1), Set.of()), at(3));
         assertThat(only().state()).isEqualTo(NodeState.DRAINING);
         roster.disconnected(first, at(4));
         assertThat(only().state()).isEqualTo(NodeState.SUSPECT);
-        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.DECOMMISSION, at(5), Set.of()), at(5));
+        roster.addIntent(
+                new OperatorNodeRequest(node, OperatorNodeRequest.RequestedState.DECOMMISSION, at(5), Set.of()), at(5));
         assertThat(only().state()).isEqualTo(NodeState.DECOMMISSIONED);
         roster.announce(second, storage("a:1", drive), at(6));
-        roster.addIntent(new OperatorIntent(node, OperatorIntent.RequestedState.SERVE, at(6), Set.of()), at(6));
+        roster.addIntent(
+                new OperatorNodeRequest(node, OperatorNodeRequest.RequestedState.SERVE, at(6), Set.of()), at(6));
         assertThat(only().state()).isEqualTo(NodeState.UP);
         assertThat(roster.intents())
-                .containsExactly(new OperatorIntent(node, OperatorIntent.RequestedState.SERVE, at(6), Set.of()));
+                .containsExactly(
+                        new OperatorNodeRequest(node, OperatorNodeRequest.RequestedState.SERVE, at(6), Set.of()));
     }
 
     @Test
     void decommissionedDrivesStaySoAfterTheirNodeIsForgotten() {
         roster.announce(first, storage("a:1", drive), at(1));
         roster.addIntent(
-                new OperatorIntent(node, OperatorIntent.RequestedState.DECOMMISSION, at(2), Set.of(drive.id())), at(2));
+                new OperatorNodeRequest(
+                        node, OperatorNodeRequest.RequestedState.DECOMMISSION, at(2), Set.of(drive.id())),
+                at(2));
         assertThat(roster.view().givenUp()).containsExactly(drive.id());
 
         roster.tick(at(100_000));
@@ -279,7 +287,8 @@ class RosterTest {
         assertThat(roster.view().givenUp()).containsExactly(drive.id());
 
         roster.addIntent(
-                new OperatorIntent(node, OperatorIntent.RequestedState.SERVE, at(100_001), Set.of()), at(100_001));
+                new OperatorNodeRequest(node, OperatorNodeRequest.RequestedState.SERVE, at(100_001), Set.of()),
+                at(100_001));
         assertThat(roster.view().givenUp()).isEmpty();
     }
 

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.blob;
 
-import dev.anvil.catalogue.rebalancing.OpenRange;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
+import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
@@ -74,7 +74,7 @@ public final class RebalancingPasses {
     }
 
     /** Records the progress. Returns empty if the range is finished or belongs to an earlier pass. */
-    public Optional<OpenRange> report(RebalanceRangeId range, RangeProgress progress) {
+    public Optional<UnfinishedBlobRange> report(RebalanceRangeId range, RangeProgress progress) {
         OptionalLong remaining = progress.finished() ? OptionalLong.of(0) : progress.remainingBytes();
         return database.statement(jdbc -> jdbc.sql("""
                         with reported as (
@@ -95,7 +95,7 @@ public final class RebalancingPasses {
                 .param("failed", progress.failedBlobs())
                 .param("waiting", progress.waiting())
                 .param("finished", progress.finished())
-                .query((row, _) -> new OpenRange(
+                .query((row, _) -> new UnfinishedBlobRange(
                         new BlobId(row.getObject("after_id", UUID.class)),
                         new BlobId(row.getObject("last_id", UUID.class)),
                         row.getInt("ranges"),

@@ -32,7 +32,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * global one is never used, and a global row whose regional one is marked as deleted is an unfinished deletion, which
  * the next creation or deletion of that name completes. Versioning starts in the region before the setting is stored,
  * and stops after it. An interrupted change therefore keeps more versions than necessary, until the setting is put
- * again or {@link BucketComparison} corrects it.
+ * again or {@link BucketVersionSynchronizer} corrects it.
  */
 @GlobalComponent
 public final class Buckets {

@@ -4,10 +4,10 @@ import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.change.ChangeNotifier;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.DatabaseWritabilityCheck;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
-import dev.anvil.metadata.database.ServerCheck;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.RegionName;
 import java.sql.Connection;
@@ -43,7 +43,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 @GlobalComponent
 @ConditionalOnRegionalDatabase
-final class RegionalBucketReconciler implements ServerCheck {
+final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
     private static final Logger LOG = LoggerFactory.getLogger(RegionalBucketReconciler.class);
 
     /** Repairs hold a lock for each bucket of a page, and PostgreSQL's default limit is 6,400 for all transactions. */

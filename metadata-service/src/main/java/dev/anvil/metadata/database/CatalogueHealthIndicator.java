@@ -14,9 +14,9 @@ import org.springframework.stereotype.Component;
 @Component
 final class CatalogueHealthIndicator implements HealthIndicator {
     private final DatabaseHealth databases;
-    private final DatabaseSpace space;
+    private final DatabaseSpaceGuard space;
 
-    CatalogueHealthIndicator(DatabaseHealth databases, DatabaseSpace space) {
+    CatalogueHealthIndicator(DatabaseHealth databases, DatabaseSpaceGuard space) {
         this.databases = databases;
         this.space = space;
     }

@@ -32,11 +32,11 @@ class DatabaseConfiguration {
     }
 
     @Bean
-    DatabaseSpace databaseSpace(
+    DatabaseSpaceGuard databaseSpace(
             @Global ObjectProvider<FailFastDataSource> global,
             @Regional ObjectProvider<FailFastDataSource> regional,
             InstantSource clock) {
-        return new DatabaseSpace(
+        return new DatabaseSpaceGuard(
                 Stream.concat(global.stream(), regional.stream())
                         .<BooleanSupplier>map(database -> database::isFull)
                         .toList(),
@@ -44,7 +44,7 @@ class DatabaseConfiguration {
     }
 
     @Bean
-    MeterBinder databaseSpaceMeters(DatabaseSpace space, DatabaseSettings settings) {
+    MeterBinder databaseSpaceMeters(DatabaseSpaceGuard space, DatabaseSettings settings) {
         return new DatabaseSpaceMeters(space, Path.of(settings.folder()));
     }
 }

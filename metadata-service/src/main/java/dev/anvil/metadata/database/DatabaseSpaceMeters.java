@@ -12,11 +12,11 @@ final class DatabaseSpaceMeters implements MeterBinder {
     /** Exists while PostgreSQL runs with this folder. */
     private static final String PID_FILE = "postmaster.pid";
 
-    private final DatabaseSpace space;
+    private final DatabaseSpaceGuard space;
     private final Path folder;
 
     /** @param folder the data of PostgreSQL, if it runs on this machine */
-    DatabaseSpaceMeters(DatabaseSpace space, Path folder) {
+    DatabaseSpaceMeters(DatabaseSpaceGuard space, Path folder) {
         this.space = space;
         this.folder = folder;
     }

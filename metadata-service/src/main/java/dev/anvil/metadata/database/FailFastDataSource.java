@@ -27,9 +27,9 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
     private static final Duration IDLE_CHECK_INTERVAL = Duration.ofSeconds(2);
 
     private final HikariDataSource pool;
-    private final CheckedDataSource connections;
+    private final WriteGuardedDataSource connections;
     private final UnpooledConnectionFactory healthCheckConnections;
-    private final DatabaseWait wait;
+    private final StartupDatabaseRetry wait;
     private final BooleanSupplier starting;
     private final BackgroundTask healthCheck;
     /** The open connection of the health check. */
@@ -46,9 +46,9 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
      */
     FailFastDataSource(
             HikariDataSource pool,
-            CheckedDataSource connections,
+            WriteGuardedDataSource connections,
             UnpooledConnectionFactory healthCheckConnections,
-            DatabaseWait wait,
+            StartupDatabaseRetry wait,
             BooleanSupplier starting) {
         super(pool);
         this.pool = pool;

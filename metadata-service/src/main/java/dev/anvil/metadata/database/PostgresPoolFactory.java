@@ -60,9 +60,9 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
         return open(schema, variable, url, _ -> true);
     }
 
-    FailFastDataSource open(Schema schema, String variable, String url, ServerCheck check) {
+    FailFastDataSource open(Schema schema, String variable, String url, DatabaseWritabilityCheck check) {
         PostgresUrl address = PostgresUrl.parse(variable, url);
-        DatabaseWait wait = new DatabaseWait(variable, address, clock);
+        StartupDatabaseRetry wait = new StartupDatabaseRetry(variable, address, clock);
         migrate(schema, address, wait);
         HikariConfig config = new HikariConfig();
         config.setPoolName(schema.name().toLowerCase(Locale.ROOT));
@@ -92,7 +92,7 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
         config.addDataSourceProperty(PGProperty.HOST_RECHECK_SECONDS.getName(), String.valueOf(HOST_RECHECK_SECONDS));
         config.addDataSourceProperty(PGProperty.REWRITE_BATCHED_INSERTS.getName(), "true");
         config.addDataSourceProperty(PGProperty.APPLICATION_NAME.getName(), "anvil-metadata");
-        CheckedDataSource connections = new CheckedDataSource(
+        WriteGuardedDataSource connections = new WriteGuardedDataSource(
                 new DriverDataSource(
                         address.jdbcUrl(), null, config.getDataSourceProperties(), address.user(), address.password()),
                 check);
@@ -111,7 +111,7 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
     }
 
     /** Uses its own connection, because migrations may take longer than the statement timeout. */
-    private void migrate(Schema schema, PostgresUrl address, DatabaseWait wait) {
+    private void migrate(Schema schema, PostgresUrl address, StartupDatabaseRetry wait) {
         DataSource dataSource = migrationDataSource(address);
         wait.retryUntilReachable(() -> {
             schema.migrate(dataSource);

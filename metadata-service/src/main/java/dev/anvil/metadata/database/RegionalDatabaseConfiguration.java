@@ -15,7 +15,7 @@ class RegionalDatabaseConfiguration {
     @Bean
     @Regional
     FailFastDataSource regionalDataSource(
-            DatabaseSettings settings, PostgresPoolFactory pool, Optional<ServerCheck> check) {
+            DatabaseSettings settings, PostgresPoolFactory pool, Optional<DatabaseWritabilityCheck> check) {
         return pool.open(Schema.REGIONAL, "REGIONAL_DATABASE_URL", settings.regionalUrl(), check.orElse(_ -> true));
     }
 

@@ -140,7 +140,7 @@ public final class RequestBatcher<Q, R> {
         RuntimeException reason = failure == null
                 ? new IllegalStateException(results.size() + " results for " + batch.size() + " queries")
                 : failure;
-        boolean mayConcernOneQuery = batch.size() > 1 && !UnavailableDatabase.caused(reason);
+        boolean mayConcernOneQuery = batch.size() > 1 && !DatabaseOutageClassifier.caused(reason);
         batch.forEach(request -> request.fail(reason, mayConcernOneQuery));
     }
 

@@ -55,7 +55,7 @@ public final class BucketChanges {
 
     /** Returns a page of the differences that the change would make now, from a key on. */
     public DifferencePage preview(BucketChangeRequest request, String from) {
-        TimeLimit limit = TimeLimit.of(PREVIEW_TIME);
+        LoopDeadline limit = LoopDeadline.of(PREVIEW_TIME);
         List<DifferencePage.Difference> found = new ArrayList<>();
         String next = from;
         do {
@@ -102,7 +102,7 @@ public final class BucketChanges {
      * @param limit the change is refused if it would raise the usage of the bucket beyond it
      */
     public UUID start(BucketChangeRequest request, @Nullable Retention retention, Quota limit) {
-        TimeLimit wait = TimeLimit.of(WAIT_FOR_OTHER_CHANGE);
+        LoopDeadline wait = LoopDeadline.of(WAIT_FOR_OTHER_CHANGE);
         do {
             Optional<UUID> started = inTurn(
                     steps,
@@ -128,7 +128,7 @@ public final class BucketChanges {
 
     /** Works on a change until it has ended or the time is over, and returns its state. Throws if it was refused. */
     public BucketChange await(BucketId bucket, UUID id, Duration time) {
-        TimeLimit limit = TimeLimit.of(time);
+        LoopDeadline limit = LoopDeadline.of(time);
         BucketChange change = get(bucket, id);
         while (change.isRunning() && !limit.isReached()) {
             advanceOrPause(List.of(id));

@@ -3,7 +3,7 @@ package dev.anvil.metadata.history;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
-import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.runtime.background.BackgroundTask;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -22,7 +22,7 @@ class HistoryConfiguration {
     private static final int PAUSES_PER_REPORT = 6;
 
     @Bean
-    BackgroundTask expiryOfHistory(HistoryExpiry expiry, DatabaseSpace space, HistorySettings settings) {
+    BackgroundTask expiryOfHistory(HistoryExpiry expiry, DatabaseSpaceGuard space, HistorySettings settings) {
         return whileWorkRemains("history-expiry", settings, () -> {
             if (space.isFull()) {
                 expiry.makeRoomForDeletions();
@@ -50,7 +50,7 @@ class HistoryConfiguration {
 
     @Bean
     @ConditionalOnGlobalDatabase
-    BackgroundTask historyUsage(HistoryQuotas quotas, MassDeletionMeters meters, HistorySettings settings) {
+    BackgroundTask historyUsage(HistoryQuotaEnforcer quotas, MassDeletionMeters meters, HistorySettings settings) {
         return BackgroundTask.every(settings.pause().multipliedBy(PAUSES_PER_REPORT), "history-usage", () -> {
             meters.update();
             quotas.enforce();

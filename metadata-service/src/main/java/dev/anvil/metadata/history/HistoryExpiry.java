@@ -66,7 +66,7 @@ public final class HistoryExpiry {
      * one thread calls it.
      */
     public boolean expire() {
-        TimeLimit limit = TimeLimit.of(ROUND_TIME);
+        LoopDeadline limit = LoopDeadline.of(ROUND_TIME);
         List<BucketWithHistory> page = bucketsAfter(lastBucket);
         boolean more = false;
         for (BucketWithHistory bucket : page) {
@@ -94,7 +94,7 @@ public final class HistoryExpiry {
 
     /** Deletes the oldest history of one bucket while the condition holds, for some seconds at most. */
     void dropWhile(BucketId bucket, BooleanSupplier condition) {
-        TimeLimit limit = TimeLimit.of(DROP_TIME);
+        LoopDeadline limit = LoopDeadline.of(DROP_TIME);
         int rows = FIRST_STEP;
         while (!limit.isReached()
                 && condition.getAsBoolean()
@@ -134,7 +134,7 @@ public final class HistoryExpiry {
 
     private Dropped dropOldest(long bytes, long maxRows) {
         long remainingRows = maxRows;
-        TimeLimit limit = TimeLimit.of(DROP_TIME);
+        LoopDeadline limit = LoopDeadline.of(DROP_TIME);
         long freed = 0;
         int rows = FIRST_STEP;
         while (freed < bytes && remainingRows > 0 && !limit.isReached()) {

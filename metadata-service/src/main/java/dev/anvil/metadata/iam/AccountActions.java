@@ -24,7 +24,7 @@ final class AccountActions implements IamActionFamily {
 
     private final IdentityActionSupport identities;
     private final IdentityRows rows;
-    private final IdentityAttributeActions attributes;
+    private final TagAndBoundaryActions attributes;
     private final IdentityPolicyActions identityPolicyActions;
     private final ManagedPolicyRows managedPolicyRows;
     private final ManagedPolicyActions managedPolicyActions;
@@ -34,7 +34,7 @@ final class AccountActions implements IamActionFamily {
     AccountActions(
             IdentityActionSupport identities,
             IdentityRows rows,
-            IdentityAttributeActions attributes,
+            TagAndBoundaryActions attributes,
             IdentityPolicyActions identityPolicyActions,
             ManagedPolicyRows managedPolicyRows,
             ManagedPolicyActions managedPolicyActions,

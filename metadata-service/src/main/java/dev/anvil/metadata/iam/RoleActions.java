@@ -21,14 +21,14 @@ final class RoleActions implements IamActionFamily {
     private static final int MAX_SESSION_SECONDS = 43_200;
 
     private final IdentityActionSupport identities;
-    private final IdentityAttributeActions attributes;
+    private final TagAndBoundaryActions attributes;
     private final JdbcClient jdbc;
     private final IdentityChangeNotifier changes;
     private final InstantSource clock;
 
     RoleActions(
             IdentityActionSupport identities,
-            IdentityAttributeActions attributes,
+            TagAndBoundaryActions attributes,
             @Global JdbcClient jdbc,
             IdentityChangeNotifier changes,
             InstantSource clock) {

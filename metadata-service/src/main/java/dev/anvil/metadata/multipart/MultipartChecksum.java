@@ -30,7 +30,7 @@ final class MultipartChecksum {
         if (parts.stream().anyMatch(part -> find(algorithm, part.checksums()).isEmpty())) {
             return Optional.empty();
         }
-        return fullObject ? CombinedCrc.of(algorithm, parts) : Optional.of(composite(algorithm, parts));
+        return fullObject ? CrcCombiner.of(algorithm, parts) : Optional.of(composite(algorithm, parts));
     }
 
     static Optional<Checksum> find(Checksum.Algorithm algorithm, List<StoredChecksum> checksums) {
@@ -53,7 +53,7 @@ final class MultipartChecksum {
             case XXHASH64 -> XxHash.of64().hash(concatenated);
             case XXHASH3 -> XxHash.of3().hash(concatenated);
             case XXHASH128 -> XxHash.of128().hash(concatenated);
-            case CRC32, CRC32C, CRC64NVME -> CombinedCrc.over(algorithm, concatenated);
+            case CRC32, CRC32C, CRC64NVME -> CrcCombiner.over(algorithm, concatenated);
         };
         return new StoredChecksum(new Checksum(algorithm, value), true, parts.size());
     }

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.multipart;
 
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.listing.CommonPrefix;
 import dev.anvil.catalogue.listing.PageLimit;
 import dev.anvil.catalogue.listing.Upload;
@@ -47,7 +47,7 @@ public final class Uploads {
     }
 
     public Upload create(NewUpload newUpload) {
-        UploadId id = UploadIds.create(clock.instant(), newUpload.bucket(), newUpload.key());
+        UploadId id = UploadIdGenerator.create(clock.instant(), newUpload.bucket(), newUpload.key());
         Checksum.Algorithm algorithm = newUpload.checksumAlgorithm();
         Instant initiated = database.statement(jdbc -> jdbc.sql("""
                                 select * from create_upload(
@@ -98,7 +98,7 @@ public final class Uploads {
 
     /** Idempotent. Returns the modification time of the part. */
     public Instant commitPart(PartCommit commit) {
-        StoredContent content = commit.content();
+        UncommittedContent content = commit.content();
         BlobSqlParameters.requireDurable(content.blob());
         Map<String, @Nullable Object> parameters = UploadRowMapper.parameters(commit.upload());
         parameters.put("part", commit.number());
@@ -177,7 +177,7 @@ public final class Uploads {
      * as the client may repeat the completion.
      */
     private boolean wasAborted(UploadRef upload) {
-        return UploadIds.wasIssued(upload)
+        return UploadIdGenerator.wasIssued(upload)
                 && database.value(
                         Boolean.class,
                         "select not exists (select from upload where bucket_id = ? and upload_id = ?)",

@@ -4,9 +4,9 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.ObjectCopy;
+import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
@@ -72,19 +72,19 @@ public final class ObjectCommits {
 
     private final RegionalDatabase database;
     private final BlobSqlParameters blobs;
-    private final BatchedWrites<ObjectCommit, CommittedVersion> commits;
+    private final WriteBatcher<ObjectCommit, CommittedVersion> commits;
 
     public ObjectCommits(RegionalDatabase database, BlobSqlParameters blobs) {
         this.database = database;
         this.blobs = blobs;
-        this.commits = new BatchedWrites<>(
+        this.commits = new WriteBatcher<>(
                 database,
                 COMMIT,
                 commit -> new ChangedKey(commit.bucket(), commit.key()),
                 this::parameters,
                 COMMIT_ARRAYS,
                 (row, commit) -> {
-                    StoredContent content = commit.content();
+                    UncommittedContent content = commit.content();
                     return committed(row, content.etag(), content.size(), content.checksums());
                 });
     }
@@ -97,13 +97,13 @@ public final class ObjectCommits {
         return commits.execute(commit);
     }
 
-    BatchedWrites<ObjectCommit, CommittedVersion> batchedCommits() {
+    WriteBatcher<ObjectCommit, CommittedVersion> batchedCommits() {
         return commits;
     }
 
     private Map<String, @Nullable Object> parameters(ObjectCommit commit) {
         CommitId id = CommitId.of(commit.version());
-        StoredContent content = commit.content();
+        UncommittedContent content = commit.content();
         Map<String, @Nullable Object> parameters = new HashMap<>();
         parameters.put("bucket", commit.bucket().value());
         parameters.put("key", commit.key().value());
@@ -124,7 +124,7 @@ public final class ObjectCommits {
      * Copies a version without moving bytes, by referring to its blobs, which must be live (docs/PROTOCOL.md, rule
      * DEAD).
      */
-    public CommittedVersion copy(ObjectCopy copy) {
+    public CommittedVersion copy(ObjectCopyCommit copy) {
         CommitId id = read(copy.version(), CommitId::of);
         Map<String, @Nullable Object> parameters = new HashMap<>();
         parameters.put("sourceBucket", copy.sourceBucket().value());

@@ -62,12 +62,12 @@ public final class ObjectDeletions {
 
     private final BlobSqlParameters blobs;
     private final InstantSource clock;
-    private final BatchedWrites<Deletion, DeletionSucceeded> deletions;
+    private final WriteBatcher<Deletion, DeletionSucceeded> deletions;
 
     public ObjectDeletions(RegionalDatabase database, BlobSqlParameters blobs, InstantSource clock) {
         this.blobs = blobs;
         this.clock = clock;
-        this.deletions = new BatchedWrites<>(
+        this.deletions = new WriteBatcher<>(
                 database,
                 DELETE,
                 deletion -> new ChangedKey(deletion.bucket(), deletion.request().key()),
@@ -121,10 +121,10 @@ public final class ObjectDeletions {
             List<Future<?>> running = new ArrayList<>();
             for (int worker = 0; worker < Math.min(MAX_CONCURRENT, results.length); worker++) {
                 running.add(executor.submit(() -> {
-                    for (int from = next.getAndAdd(BatchedWrites.MAX_BATCH_SIZE);
+                    for (int from = next.getAndAdd(WriteBatcher.MAX_BATCH_SIZE);
                             from < results.length;
-                            from = next.getAndAdd(BatchedWrites.MAX_BATCH_SIZE)) {
-                        int to = Math.min(from + BatchedWrites.MAX_BATCH_SIZE, results.length);
+                            from = next.getAndAdd(WriteBatcher.MAX_BATCH_SIZE)) {
+                        int to = Math.min(from + WriteBatcher.MAX_BATCH_SIZE, results.length);
                         List<DeletionResult> deleted = deleteBatch(all.subList(from, to));
                         for (int i = from; i < to; i++) {
                             results[i] = deleted.get(i - from);
@@ -143,7 +143,7 @@ public final class ObjectDeletions {
         if (batch.size() == 1) {
             return List.of(result(() -> deletions.execute(batch.getFirst())));
         }
-        List<BatchedWrites.Outcome<DeletionSucceeded>> outcomes = deletions.executeBatch(batch);
+        List<WriteBatcher.Outcome<DeletionSucceeded>> outcomes = deletions.executeBatch(batch);
         return IntStream.range(0, batch.size())
                 .mapToObj(i -> result(() -> deletions.complete(batch.get(i), outcomes.get(i))))
                 .toList();

@@ -10,7 +10,7 @@ import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.bucket.BucketSettingsValidator;
 import dev.anvil.metadata.bucket.Buckets;
-import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.CreateBucketRequest;
@@ -37,9 +37,9 @@ final class BucketCatalogueService extends UnaryGrpcService {
     private final Buckets buckets;
     private final RegionName ownRegion;
     private final AuditLog audit;
-    private final DatabaseSpace space;
+    private final DatabaseSpaceGuard space;
 
-    BucketCatalogueService(Buckets buckets, RegionName ownRegion, AuditLog audit, DatabaseSpace space) {
+    BucketCatalogueService(Buckets buckets, RegionName ownRegion, AuditLog audit, DatabaseSpaceGuard space) {
         super(BucketCatalogueGrpc.getServiceDescriptor());
         this.space = space;
         this.audit = audit;

@@ -37,14 +37,14 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.bucket.Buckets;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
-import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.history.Branches;
 import dev.anvil.metadata.history.BucketChangeRequest;
 import dev.anvil.metadata.history.BucketChanges;
 import dev.anvil.metadata.history.BucketHistories;
 import dev.anvil.metadata.history.BucketSnapshots;
-import dev.anvil.metadata.history.HistoryQuotas;
+import dev.anvil.metadata.history.HistoryQuotaEnforcer;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
@@ -71,9 +71,9 @@ final class BucketHistoryService extends UnaryGrpcService {
     private final BucketSnapshots snapshots;
     private final Branches branches;
     private final RegionalUsageStore usage;
-    private final HistoryQuotas quotas;
+    private final HistoryQuotaEnforcer quotas;
     private final AuditLog audit;
-    private final DatabaseSpace space;
+    private final DatabaseSpaceGuard space;
 
     BucketHistoryService(
             Buckets buckets,
@@ -82,9 +82,9 @@ final class BucketHistoryService extends UnaryGrpcService {
             BucketSnapshots snapshots,
             Branches branches,
             RegionalUsageStore usage,
-            HistoryQuotas quotas,
+            HistoryQuotaEnforcer quotas,
             AuditLog audit,
-            DatabaseSpace space) {
+            DatabaseSpaceGuard space) {
         super(HistoryServiceGrpc.getServiceDescriptor());
         this.buckets = buckets;
         this.histories = histories;

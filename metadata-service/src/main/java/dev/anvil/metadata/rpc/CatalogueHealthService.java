@@ -1,7 +1,7 @@
 package dev.anvil.metadata.rpc;
 
 import dev.anvil.metadata.database.DatabaseHealth;
-import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc;
 import dev.anvil.metadata.v1.CheckDatabasesRequest;
 import dev.anvil.metadata.v1.CheckDatabasesResponse;
@@ -12,9 +12,9 @@ import org.springframework.stereotype.Component;
 @Component
 final class CatalogueHealthService extends UnaryGrpcService {
     private final DatabaseHealth databases;
-    private final DatabaseSpace space;
+    private final DatabaseSpaceGuard space;
 
-    CatalogueHealthService(DatabaseHealth databases, DatabaseSpace space) {
+    CatalogueHealthService(DatabaseHealth databases, DatabaseSpaceGuard space) {
         super(CatalogueHealthGrpc.getServiceDescriptor());
         this.databases = databases;
         this.space = space;

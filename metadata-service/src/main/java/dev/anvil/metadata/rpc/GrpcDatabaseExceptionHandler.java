@@ -1,8 +1,8 @@
 package dev.anvil.metadata.rpc;
 
-import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.DatabaseOutageClassifier;
+import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.SqlState;
-import dev.anvil.metadata.database.UnavailableDatabase;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -25,9 +25,9 @@ final class GrpcDatabaseExceptionHandler implements GrpcExceptionHandler {
     /** Raised by the functions of the schema if a change would overwrite a locked version. */
     private static final String VERSION_LOCKED = "AN001";
 
-    private final DatabaseSpace space;
+    private final DatabaseSpaceGuard space;
 
-    GrpcDatabaseExceptionHandler(DatabaseSpace space) {
+    GrpcDatabaseExceptionHandler(DatabaseSpaceGuard space) {
         this.space = space;
     }
 
@@ -35,7 +35,7 @@ final class GrpcDatabaseExceptionHandler implements GrpcExceptionHandler {
     public @Nullable StatusException handleException(Throwable failure) {
         return switch (failure) {
             case DataAccessException e when SqlState.DISK_FULL.equals(SqlState.of(e)) -> diskFull(e);
-            case RuntimeException e when UnavailableDatabase.caused(e) -> unavailable(e);
+            case RuntimeException e when DatabaseOutageClassifier.caused(e) -> unavailable(e);
             case ConcurrencyFailureException e -> conflict(e);
             case UncategorizedSQLException e -> sqlFailure(e);
             default -> null;

@@ -5,7 +5,7 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
-import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.history.Branches;
 import dev.anvil.metadata.history.BucketChangeRequest;
@@ -28,9 +28,9 @@ final class HistoryCatalogueService extends UnaryGrpcService {
     private final Branches branches;
     private final BucketChanges changes;
     private final HistoryExpiry expiry;
-    private final DatabaseSpace space;
+    private final DatabaseSpaceGuard space;
 
-    HistoryCatalogueService(Branches branches, BucketChanges changes, HistoryExpiry expiry, DatabaseSpace space) {
+    HistoryCatalogueService(Branches branches, BucketChanges changes, HistoryExpiry expiry, DatabaseSpaceGuard space) {
         super(HistoryCatalogueGrpc.getServiceDescriptor());
         this.branches = branches;
         this.changes = changes;

@@ -12,7 +12,7 @@ import dev.anvil.catalogue.peer.ListingProtoConverter;
 import dev.anvil.catalogue.peer.ObjectProtoConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.catalogue.peer.VersionProtectionProtoConverter;
-import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.listing.ObjectListings;
 import dev.anvil.metadata.object.ObjectCommits;
@@ -54,7 +54,7 @@ final class ObjectCatalogueService extends UnaryGrpcService {
     private final ObjectUpdates updates;
     private final ObjectPartListings parts;
     private final ObjectListings listings;
-    private final DatabaseSpace space;
+    private final DatabaseSpaceGuard space;
 
     ObjectCatalogueService(
             ObjectCommits commits,
@@ -63,7 +63,7 @@ final class ObjectCatalogueService extends UnaryGrpcService {
             ObjectUpdates updates,
             ObjectPartListings parts,
             ObjectListings listings,
-            DatabaseSpace space) {
+            DatabaseSpaceGuard space) {
         super(ObjectCatalogueGrpc.getServiceDescriptor());
         this.commits = commits;
         this.lookups = lookups;

@@ -7,9 +7,9 @@ import dev.anvil.catalogue.queue.Task;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.GlobalComponent;
-import dev.anvil.metadata.task.BatchPolicy;
 import dev.anvil.metadata.task.LeaseId;
 import dev.anvil.metadata.task.LeaseTerm;
+import dev.anvil.metadata.task.TaskBatchingRule;
 import dev.anvil.metadata.task.TaskCount;
 import dev.anvil.metadata.task.TaskQueue;
 import dev.anvil.metadata.task.WorkerId;
@@ -148,8 +148,8 @@ final class TaskQueueService extends UnaryGrpcService {
         return response.build();
     }
 
-    private static BatchPolicy batchPolicy(LeaseTasksRequest request) {
-        return new BatchPolicy(
+    private static TaskBatchingRule batchPolicy(LeaseTasksRequest request) {
+        return new TaskBatchingRule(
                 request.getTogetherList().stream()
                         .map(TaskProtoConverter::type)
                         .filter(type -> type != TaskType.UNKNOWN)

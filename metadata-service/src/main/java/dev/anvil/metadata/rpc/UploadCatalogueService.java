@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.catalogue.peer.ObjectProtoConverter;
 import dev.anvil.catalogue.peer.UploadProtoConverter;
-import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.multipart.UploadCompletions;
 import dev.anvil.metadata.multipart.Uploads;
@@ -29,9 +29,9 @@ import dev.anvil.metadata.v1.UploadCatalogueGrpc;
 final class UploadCatalogueService extends UnaryGrpcService {
     private final Uploads uploads;
     private final UploadCompletions completions;
-    private final DatabaseSpace space;
+    private final DatabaseSpaceGuard space;
 
-    UploadCatalogueService(Uploads uploads, UploadCompletions completions, DatabaseSpace space) {
+    UploadCatalogueService(Uploads uploads, UploadCompletions completions, DatabaseSpaceGuard space) {
         super(UploadCatalogueGrpc.getServiceDescriptor());
         this.space = space;
         this.uploads = uploads;

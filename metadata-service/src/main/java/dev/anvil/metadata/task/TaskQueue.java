@@ -86,7 +86,7 @@ public final class TaskQueue {
 
     /** Leases more tasks of the same types, which the worker processes in batches with those just leased. */
     public List<Task> leaseForBatches(
-            List<Task> leased, BatchPolicy policy, RegionName region, WorkerId worker, LeaseTerm term) {
+            List<Task> leased, TaskBatchingRule policy, RegionName region, WorkerId worker, LeaseTerm term) {
         List<Task> additional = new ArrayList<>();
         for (TaskType type : policy.types()) {
             long leasedCount =

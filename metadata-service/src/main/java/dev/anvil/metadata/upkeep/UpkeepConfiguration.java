@@ -22,7 +22,8 @@ class UpkeepConfiguration {
             Optional<ReportedUsageRows> reported,
             ShardAgeSettings shardAgeSettings,
             UpkeepSettings upkeepSettings) {
-        Upkeep upkeep = new Upkeep(database, usage, reported, shardAgeSettings.commitRetention());
+        CatalogueMaintenance upkeep =
+                new CatalogueMaintenance(database, usage, reported, shardAgeSettings.commitRetention());
         return BackgroundTask.every(upkeepSettings.pause(), "upkeep", upkeep::run);
     }
 }

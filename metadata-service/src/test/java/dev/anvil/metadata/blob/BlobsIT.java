@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
-import dev.anvil.metadata.upkeep.Upkeep;
+import dev.anvil.metadata.upkeep.CatalogueMaintenance;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -228,7 +228,7 @@ class BlobsIT {
                 bucket,
                 commit.key(),
                 commit.version(),
-                new StoredContent(10, commit.content().etag(), List.of(), layout),
+                new UncommittedContent(10, commit.content().etag(), List.of(), layout),
                 commit.attributes(),
                 commit.preconditions(),
                 null,
@@ -244,9 +244,9 @@ class BlobsIT {
         BlobLayout layout = put("k");
         CATALOGUE.deleteForGood(bucket, "k");
         forget(layout, shards(layout));
-        new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
+        new CatalogueMaintenance(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
         assertThat(rows(layout.blob())).isEqualTo(1);
-        new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), Duration.ZERO).run();
+        new CatalogueMaintenance(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), Duration.ZERO).run();
         assertThat(rows(layout.blob())).isZero();
     }
 
@@ -255,7 +255,8 @@ class BlobsIT {
         BlobId blob = put("k").blob();
         CATALOGUE.deleteForGood(bucket, "k");
         CATALOGUE.jdbc.sql("delete from outbox").update();
-        Upkeep upkeep = new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY);
+        CatalogueMaintenance upkeep =
+                new CatalogueMaintenance(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY);
         upkeep.run();
         assertThat(CATALOGUE.reclaims()).as("the task may still be running").doesNotContain(blob);
 
@@ -272,7 +273,7 @@ class BlobsIT {
     @Test
     void epochNeverDecreases() {
         long before = epoch();
-        new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
+        new CatalogueMaintenance(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
         assertThat(epoch()).isGreaterThan(before);
     }
 
@@ -289,7 +290,7 @@ class BlobsIT {
         long seen = epoch() + 10;
         assertThat(deletionHalt.noteSeenEpoch(seen).isHalted()).isTrue();
         for (int i = 0; i < 20; i++) {
-            new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
+            new CatalogueMaintenance(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
         }
         assertThat(epoch()).as("the epoch exceeds the seen one after some time").isGreaterThan(seen);
         assertThat(deletionHalt.noteSeenEpoch(seen + 1).isHalted()).isTrue();
@@ -319,7 +320,7 @@ class BlobsIT {
                 bucket,
                 commit.key(),
                 commit.version(),
-                new StoredContent(10, commit.content().etag(), List.of(), blob),
+                new UncommittedContent(10, commit.content().etag(), List.of(), blob),
                 commit.attributes(),
                 commit.preconditions(),
                 null,

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.catalogue.rebalancing.OpenRange;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
+import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
@@ -158,7 +158,8 @@ class RebalancingIT {
         assertThat(pass.openRanges()).hasSizeBetween(4, 6);
         List<BlobId> listed = new ArrayList<>();
         for (int number : pass.openRanges()) {
-            OpenRange range = passes.report(new RebalanceRangeId(pass.number(), number), RangeProgress.STARTED)
+            UnfinishedBlobRange range = passes.report(
+                            new RebalanceRangeId(pass.number(), number), RangeProgress.STARTED)
                     .orElseThrow();
             List<BlobStatus> blobs = CATALOGUE.blobs.liveBlobs(range.after(), range.last(), 1_000);
             assertThat(blobs).hasSizeBetween(9, 20);

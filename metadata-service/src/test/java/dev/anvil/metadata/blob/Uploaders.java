@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.multipart.CompletedPart;
 import dev.anvil.catalogue.multipart.NewUpload;
@@ -70,7 +70,7 @@ final class Uploaders {
         PartCommit commit = new PartCommit(
                 upload,
                 1 + state.random().nextInt(PARTS),
-                new StoredContent(PART_BYTES, RegionalCatalogue.etag(blob.blob()), List.of(), blob));
+                new UncommittedContent(PART_BYTES, RegionalCatalogue.etag(blob.blob()), List.of(), blob));
         writers.write(
                 rest,
                 blob,

@@ -16,7 +16,7 @@ class DatabaseSpaceMetersTest {
     Path folder;
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final DatabaseSpace space = new DatabaseSpace(List.of(), InstantSource.system());
+    private final DatabaseSpaceGuard space = new DatabaseSpaceGuard(List.of(), InstantSource.system());
 
     @Test
     void freeSpaceIsKnownWhilePostgresRunsOnThisMachine() throws IOException {

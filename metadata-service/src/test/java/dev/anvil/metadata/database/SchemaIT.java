@@ -109,7 +109,8 @@ class SchemaIT {
                         .singleRow()
                         .values())
                 .containsExactly(policy.name(), policy.document(), policy.action(), policy.resource());
-        assertThat(jdbc.sql("delete from short_policy where action = 'object:read'").update())
+        assertThat(jdbc.sql("delete from short_policy where action = 'object:read'")
+                        .update())
                 .as("the revocation of the earlier release")
                 .isOne();
         assertThat(jdbc.sql("select from inline_policy").query().listOfRows()).isEmpty();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
@@ -100,7 +100,7 @@ final class HistoryFixture implements AutoCloseable {
         UploadRef upload = new UploadRef(bucket, name, begun.id());
         ETag etag = RegionalCatalogue.etag(size);
         catalogue.uploads.commitPart(
-                new PartCommit(upload, 1, new StoredContent(size, etag, List.of(), RegionalCatalogue.blob(size))));
+                new PartCommit(upload, 1, new UncommittedContent(size, etag, List.of(), RegionalCatalogue.blob(size))));
         catalogue.completions.complete(new UploadCompletion(
                 upload,
                 RegionalCatalogue.versionId(),

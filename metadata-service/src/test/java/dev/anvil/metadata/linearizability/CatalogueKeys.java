@@ -1,10 +1,10 @@
 package dev.anvil.metadata.linearizability;
 
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.ObjectCopy;
+import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.listing.ListQuery;
@@ -61,7 +61,8 @@ final class CatalogueKeys implements Keys {
                 bucket(place),
                 new ObjectKey(place.key()),
                 RegionalCatalogue.versionId(),
-                new StoredContent(size, new ETag(value), List.of(), size == 0 ? null : RegionalCatalogue.blob(size)),
+                new UncommittedContent(
+                        size, new ETag(value), List.of(), size == 0 ? null : RegionalCatalogue.blob(size)),
                 ObjectAttributes.NONE,
                 new Preconditions(ifMatch, ifNoneMatch, null, null, null),
                 null,
@@ -79,7 +80,7 @@ final class CatalogueKeys implements Keys {
 
     @Override
     public Change copy(Place source, String ifMatch, Place place) {
-        ObjectCopy copy = new ObjectCopy(
+        ObjectCopyCommit copy = new ObjectCopyCommit(
                 bucket(source),
                 new ObjectKey(source.key()),
                 null,
@@ -108,7 +109,7 @@ final class CatalogueKeys implements Keys {
         ask(() -> catalogue.uploads.commitPart(new PartCommit(
                 ref,
                 number,
-                new StoredContent(PART_BYTES, new ETag(part), List.of(), RegionalCatalogue.blob(PART_BYTES)))));
+                new UncommittedContent(PART_BYTES, new ETag(part), List.of(), RegionalCatalogue.blob(PART_BYTES)))));
         UploadCompletion completion = new UploadCompletion(
                 ref,
                 RegionalCatalogue.versionId(),

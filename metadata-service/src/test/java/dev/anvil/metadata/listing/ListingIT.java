@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.catalogue.attribute.StoredChecksum;
@@ -169,7 +169,8 @@ class ListingIT {
                     bucket,
                     new ObjectKey("\u0001\u00e4/" + i),
                     RegionalCatalogue.versionId(),
-                    new StoredContent(i + 1, RegionalCatalogue.etag(i), kinds.get(i), RegionalCatalogue.blob(i + 1)),
+                    new UncommittedContent(
+                            i + 1, RegionalCatalogue.etag(i), kinds.get(i), RegionalCatalogue.blob(i + 1)),
                     ObjectAttributes.of(headers, Map.of(), List.of()),
                     Preconditions.NONE,
                     null,

@@ -12,7 +12,7 @@ import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.catalogue.attribute.StoredChecksum;
@@ -212,7 +212,7 @@ class MultipartIT {
     void multipartObjectHasACrc64NvmeByDefault() {
         Checksum nothing = new Checksum(Checksum.Algorithm.CRC64NVME, new byte[8]);
         CATALOGUE.uploads.commitPart(new PartCommit(
-                upload, 1, new StoredContent(5, etag(1), List.of(StoredChecksum.ofFullObject(nothing)), blob(5))));
+                upload, 1, new UncommittedContent(5, etag(1), List.of(StoredChecksum.ofFullObject(nothing)), blob(5))));
         assertThat(complete(1).checksums()).containsExactly(StoredChecksum.ofFullObject(nothing));
     }
 
@@ -303,10 +303,11 @@ class MultipartIT {
         Upload begun = CATALOGUE.uploads.create(
                 new NewUpload(bucket, new ObjectKey("sum"), ATTRIBUTES, Checksum.Algorithm.CRC32C, true, null, null));
         UploadRef ref = new UploadRef(bucket, new ObjectKey("sum"), begun.id());
-        byte[] crc = CombinedCrc.over(Checksum.Algorithm.CRC32C, new byte[] {1, 2, 3});
+        byte[] crc = CrcCombiner.over(Checksum.Algorithm.CRC32C, new byte[] {1, 2, 3});
         StoredChecksum right = StoredChecksum.ofFullObject(new Checksum(Checksum.Algorithm.CRC32C, crc));
         StoredChecksum wrong = StoredChecksum.ofFullObject(new Checksum(Checksum.Algorithm.CRC32C, new byte[4]));
-        CATALOGUE.uploads.commitPart(new PartCommit(ref, 1, new StoredContent(3, etag(1), List.of(right), blob(3))));
+        CATALOGUE.uploads.commitPart(
+                new PartCommit(ref, 1, new UncommittedContent(3, etag(1), List.of(right), blob(3))));
         refused("INVALID_PART", () -> CATALOGUE.completions.complete(sum(ref, List.of(wrong), List.of())));
         refused("INVALID_CHECKSUM", () -> CATALOGUE.completions.complete(sum(ref, List.of(right), List.of(wrong))));
         CommittedVersion committed = CATALOGUE.completions.complete(sum(ref, List.of(right), List.of(right)));
@@ -363,7 +364,7 @@ class MultipartIT {
     void uploadsOfADeletedBucketAreAbortedInSmallTransactions() {
         for (int i = 0; i < 3; i++) {
             CATALOGUE.uploads.commitPart(
-                    new PartCommit(begin("k" + i), 1, new StoredContent(5, etag(1), List.of(), blob(5))));
+                    new PartCommit(begin("k" + i), 1, new UncommittedContent(5, etag(1), List.of(), blob(5))));
         }
         assertThat(abortUploadsWithTwoParts()).isTrue();
         assertThat(CATALOGUE
@@ -460,7 +461,7 @@ class MultipartIT {
     }
 
     private PartCommit partCommit(int number, long size, BlobLayout blob) {
-        return new PartCommit(upload, number, new StoredContent(size, etag(number), List.of(), blob));
+        return new PartCommit(upload, number, new UncommittedContent(size, etag(number), List.of(), blob));
     }
 
     private CommittedVersion complete(int... numbers) {

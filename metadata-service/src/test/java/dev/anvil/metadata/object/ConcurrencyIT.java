@@ -8,7 +8,7 @@ import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.listing.ListQuery;
@@ -237,7 +237,7 @@ class ConcurrencyIT {
                 catalogue.uploads.commitPart(new PartCommit(
                         ref,
                         number,
-                        new StoredContent(PART_BYTES, etag, List.of(), RegionalCatalogue.blob(PART_BYTES))));
+                        new UncommittedContent(PART_BYTES, etag, List.of(), RegionalCatalogue.blob(PART_BYTES))));
                 if (parts.stream().allMatch(named -> named.number() < number)) {
                     parts.add(new CompletedPart(number, etag, List.of()));
                 }

@@ -13,12 +13,12 @@ import dev.anvil.catalogue.DeleteMarker;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.ObjectCopy;
+import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.PartLayout;
 import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.ResolvedVersion;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.catalogue.attribute.StoredChecksum;
@@ -87,7 +87,7 @@ class ObjectsIT {
                 bucket,
                 new ObjectKey("ein/Schlüssel +%\u0001\uD83D\uDE00"),
                 versionId(),
-                new StoredContent(1234, etag("x"), List.of(checksum), blob),
+                new UncommittedContent(1234, etag("x"), List.of(checksum), blob),
                 attributes,
                 Preconditions.NONE,
                 AppId.create(),
@@ -158,7 +158,7 @@ class ObjectsIT {
         assertThat(CATALOGUE.commits.commit(empty)).isEqualTo(answer);
         assertThat(CATALOGUE.get(bucket, "k").size()).isEqualTo(20);
 
-        ObjectCopy copy = copy(bucket, "source", bucket, "c");
+        ObjectCopyCommit copy = copy(bucket, "source", bucket, "c");
         CommittedVersion copied = CATALOGUE.commits.copy(copy);
         assertThat(CATALOGUE.commits.copy(copy)).isEqualTo(copied);
         CATALOGUE.put(bucket, "c", 30);
@@ -375,8 +375,8 @@ class ObjectsIT {
         CATALOGUE.commits.commit(commit);
         ObjectAttributes attributes =
                 ObjectAttributes.of(Map.of(ObjectHeader.CONTENT_TYPE, "text/html"), Map.of("new", "yes"), List.of());
-        ObjectCopy copy = copy(bucket, "k", bucket, "k");
-        CATALOGUE.commits.copy(new ObjectCopy(
+        ObjectCopyCommit copy = copy(bucket, "k", bucket, "k");
+        CATALOGUE.commits.copy(new ObjectCopyCommit(
                 copy.sourceBucket(),
                 copy.sourceKey(),
                 null,
@@ -439,8 +439,8 @@ class ObjectsIT {
     }
 
     private static CommittedVersion copyIf(BucketId bucket, Preconditions preconditions) {
-        ObjectCopy copy = copy(bucket, "a", bucket, "b");
-        return CATALOGUE.commits.copy(new ObjectCopy(
+        ObjectCopyCommit copy = copy(bucket, "a", bucket, "b");
+        return CATALOGUE.commits.copy(new ObjectCopyCommit(
                 bucket,
                 copy.sourceKey(),
                 null,

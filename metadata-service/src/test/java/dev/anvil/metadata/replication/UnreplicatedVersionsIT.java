@@ -10,7 +10,7 @@ import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.OriginalVersion;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
@@ -486,7 +486,7 @@ final class UnreplicatedVersionsIT {
             put("a");
             ObjectCommit other = replica("a", new OriginalVersion(id, original.modified(), false, blobOf(lost)));
             assertRefused("PRECONDITION_FAILED", other);
-            StoredContent same = new StoredContent(
+            UncommittedContent same = new UncommittedContent(
                     10, lost.etag(), List.of(), other.content().blob());
             CATALOGUE.commits.commit(new ObjectCommit(
                     bucket,
@@ -527,8 +527,8 @@ final class UnreplicatedVersionsIT {
                 .create(new NewUpload(bucket, key, ObjectAttributes.NONE, null, false, null, original))
                 .id();
         UploadRef upload = new UploadRef(bucket, key, id);
-        StoredContent part =
-                new StoredContent(10, RegionalCatalogue.etag("part"), List.of(), RegionalCatalogue.blob(10));
+        UncommittedContent part =
+                new UncommittedContent(10, RegionalCatalogue.etag("part"), List.of(), RegionalCatalogue.blob(10));
         CATALOGUE.uploads.commitPart(new PartCommit(upload, 1, part));
         return upload;
     }

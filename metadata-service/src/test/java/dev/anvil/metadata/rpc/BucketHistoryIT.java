@@ -23,7 +23,7 @@ import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.bucket.Buckets;
 import dev.anvil.metadata.database.Schema;
-import dev.anvil.metadata.history.HistoryQuotas;
+import dev.anvil.metadata.history.HistoryQuotaEnforcer;
 import dev.anvil.metadata.object.ObjectCommits;
 import dev.anvil.metadata.object.ObjectDeletions;
 import dev.anvil.metadata.tenant.QuotaChange;
@@ -150,7 +150,7 @@ class BucketHistoryIT {
         usage.aggregate();
         service.bean(ReportedUsageRows.class).report(usage);
 
-        service.bean(HistoryQuotas.class).enforce();
+        service.bean(HistoryQuotaEnforcer.class).enforce();
 
         assertThat(history.getHistory(GetHistoryRequest.newBuilder()
                                 .setBucket(name)

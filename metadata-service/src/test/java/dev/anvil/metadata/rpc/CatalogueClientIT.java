@@ -9,7 +9,7 @@ import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.ObjectHeader;
@@ -68,8 +68,8 @@ class CatalogueClientIT {
                 .getBucketId());
     }
 
-    private static StoredContent content(long size) {
-        return new StoredContent(size, RegionalCatalogue.etag(size), List.of(), RegionalCatalogue.blob(size));
+    private static UncommittedContent content(long size) {
+        return new UncommittedContent(size, RegionalCatalogue.etag(size), List.of(), RegionalCatalogue.blob(size));
     }
 
     @Test
@@ -87,7 +87,7 @@ class CatalogueClientIT {
                         List.of(new Tag("k", "")))
                 .with(new VersionProtection(retention, false, new Encryption.CustomerKey("salt", "check")))
                 .withAcl("{}");
-        StoredContent content = content(100);
+        UncommittedContent content = content(100);
         CommittedVersion committed = objects.commit(new ObjectCommit(
                 bucket, KEY, RegionalCatalogue.versionId(), content, attributes, Preconditions.NONE, null, null));
 

@@ -3,7 +3,7 @@ package dev.anvil.metadata.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.metadata.database.DatabaseSpace;
+import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.sql.SQLException;
@@ -22,7 +22,7 @@ import org.springframework.transaction.CannotCreateTransactionException;
 class GrpcDatabaseExceptionHandlerTest {
     private final SQLExceptionTranslator spring = new JdbcTemplate().getExceptionTranslator();
     private Instant now = Instant.EPOCH;
-    private final DatabaseSpace space = new DatabaseSpace(List.of(), () -> now);
+    private final DatabaseSpaceGuard space = new DatabaseSpaceGuard(List.of(), () -> now);
     private final GrpcDatabaseExceptionHandler failures = new GrpcDatabaseExceptionHandler(space);
 
     /**

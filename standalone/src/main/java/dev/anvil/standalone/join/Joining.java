@@ -51,9 +51,9 @@ public final class Joining {
         byte[] greeting = new byte[GREETING_BYTES];
         new SecureRandom().nextBytes(greeting);
         InvitationKey key = InvitationKey.of(token.code());
-        byte[] request =
-                key.encrypt(Sender.NEW_NODE, NewNode.of(settings, greeting).toMessage());
-        try (OpenPorts _ = OpenPorts.listen(
+        byte[] request = key.encrypt(
+                Sender.NEW_NODE, JoiningNodeAddresses.of(settings, greeting).toMessage());
+        try (PortProbeListener _ = PortProbeListener.listen(
                 List.of(socket(settings.api()), socket(settings.s3())),
                 socket(new HostPort(
                         settings.cluster().listen().host(),
@@ -83,9 +83,9 @@ public final class Joining {
     /** Stores the settings of the cluster, so that {@code anvil up} starts the node. */
     public void write(Map<String, String> cluster) throws IOException {
         Map<String, String> secrets = new HashMap<>(cluster);
-        secrets.keySet().retainAll(ClusterSettings.SECRETS);
+        secrets.keySet().retainAll(JoinVariables.SECRETS);
         Map<String, String> others = new HashMap<>(cluster);
-        others.keySet().removeAll(ClusterSettings.SECRETS);
+        others.keySet().removeAll(JoinVariables.SECRETS);
         others.put(RememberedSettings.NETWORK, settings.network().orElseThrow().host());
         // The options of this command.
         others.putAll(settings.remembered().values());

@@ -41,10 +41,10 @@ public final class NodeAdmission {
     public byte[] admit(String invitationId, byte[] request) {
         Invitation invitation =
                 invitations.find(invitationId, clock.instant()).orElseThrow(NodeAdmission::unknownInvitation);
-        NewNode node = invitation
+        JoiningNodeAddresses node = invitation
                 .key()
                 .decrypt(Sender.NEW_NODE, request)
-                .map(NewNode::of)
+                .map(JoiningNodeAddresses::of)
                 .orElseThrow(NodeAdmission::unknownInvitation);
         List<String> unreachable = node.unreachable();
         if (!unreachable.isEmpty()) {

@@ -39,7 +39,7 @@ final class PortProbe {
         }
     }
 
-    /** Also checks that the connection reaches {@link OpenPorts} with this greeting, and not another machine. */
+    /** Also checks that the connection reaches {@link PortProbeListener} with this greeting, not another machine. */
     static boolean acceptsTcp(String host, int port, byte[] greeting) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);

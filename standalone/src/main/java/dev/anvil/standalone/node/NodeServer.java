@@ -1,8 +1,8 @@
 package dev.anvil.standalone.node;
 
 import dev.anvil.runtime.credential.ServiceCredential;
-import dev.anvil.runtime.port.UnverifiedConnections;
-import dev.anvil.runtime.port.VerifyingNegotiator;
+import dev.anvil.runtime.port.CredentialCheckingNegotiator;
+import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
 import io.grpc.InsecureServerCredentials;
@@ -72,8 +72,8 @@ public final class NodeServer implements AutoCloseable {
                 .trustManager(tls.managers().getTrustManagers())
                 .clientAuth(TlsServerCredentials.ClientAuth.REQUIRE)
                 .build();
-        return VerifyingNegotiator.addTo(
-                certificates, credential, new UnverifiedConnections(MAX_UNVERIFIED_CONNECTIONS));
+        return CredentialCheckingNegotiator.addTo(
+                certificates, credential, new UnverifiedConnectionLimiter(MAX_UNVERIFIED_CONNECTIONS));
     }
 
     /** Returns the address for the gateway of this process; empty until the server has started. */

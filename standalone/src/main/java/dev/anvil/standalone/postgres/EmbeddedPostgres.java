@@ -37,7 +37,11 @@ public final class EmbeddedPostgres implements AutoCloseable {
     private final SpaceMonitor space;
 
     private EmbeddedPostgres(
-            PostgresFolder folder, PostgresTools tools, DatabaseUrls urls, SpaceReserve reserve, SpaceMonitor space) {
+            PostgresFolder folder,
+            PostgresTools tools,
+            DatabaseUrls urls,
+            DiskSpaceReserveFile reserve,
+            SpaceMonitor space) {
         this.tools = tools;
         this.urls = urls;
         this.restarter = new PostgresRestarter(folder, () -> {
@@ -53,7 +57,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
             throws IOException, InterruptedException {
         PostgresFolder folder = new PostgresFolder(root);
         Files.createDirectories(root);
-        SpaceReserve reserve = new SpaceReserve(
+        DiskSpaceReserveFile reserve = new DiskSpaceReserveFile(
                 folder.reserve(), () -> Files.getFileStore(root).getUsableSpace());
         reserve.prepareStart();
         PostgresTools tools = PostgresTools.in(PostgresBinaries.of(environment).unpacked(), folder);
@@ -62,7 +66,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
             createDatabases(folder, tools, password);
         }
         requireVersion(folder);
-        new LeftoverServer(folder, tools)
+        new OrphanedPostgresServer(folder, tools)
                 .stop()
                 .ifPresent(pid -> progress.print(
                         "stopped the PostgreSQL process of an anvil that was killed (process " + pid + ")"));

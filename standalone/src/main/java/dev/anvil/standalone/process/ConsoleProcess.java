@@ -3,7 +3,7 @@ package dev.anvil.standalone.process;
 import dev.anvil.console.session.Credentials;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.standalone.meter.ConsoleMetrics;
-import dev.anvil.standalone.output.ForwardedLog;
+import dev.anvil.standalone.output.ParentProcessLogAppender;
 import dev.anvil.standalone.service.ConsoleService;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpSettings;
@@ -81,7 +81,7 @@ public final class ConsoleProcess implements AutoCloseable {
 
     private final List<String> command;
     private final Map<String, String> environment;
-    private final ConsoleInput input;
+    private final ConsoleProcessInput input;
     private final ConsoleMetrics metrics;
     private final CompletableFuture<Optional<String>> firstStart = new CompletableFuture<>();
     private final Thread thread;
@@ -96,7 +96,7 @@ public final class ConsoleProcess implements AutoCloseable {
     private boolean stopping;
 
     private ConsoleProcess(
-            List<String> command, Map<String, String> environment, ConsoleInput input, ConsoleMetrics metrics) {
+            List<String> command, Map<String, String> environment, ConsoleProcessInput input, ConsoleMetrics metrics) {
         this.command = List.copyOf(command);
         this.environment = Map.copyOf(environment);
         this.input = input;
@@ -111,7 +111,7 @@ public final class ConsoleProcess implements AutoCloseable {
     public static ConsoleProcess start(
             UpSettings settings,
             Secrets secrets,
-            OwnProgram program,
+            SelfLauncher program,
             ConsoleMetrics metrics,
             Optional<Credentials> firstSignIn) {
         Map<String, String> environment = new HashMap<>(System.getenv());
@@ -127,11 +127,11 @@ public final class ConsoleProcess implements AutoCloseable {
                         .matches())
                 .forEach(name -> variables.put(name, System.getProperty(name)));
         variables.putAll(ConsoleService.variables(settings, secrets, environment));
-        List<String> command = new ArrayList<>(OwnProgram.inOwnSession());
+        List<String> command = new ArrayList<>(SelfLauncher.inOwnSession());
         command.addAll(program.command(
                 jvmOptions(environment.getOrDefault(USER_OPTIONS, "")), List.of(ConsoleProcessCommand.NAME)));
         ConsoleProcess console =
-                new ConsoleProcess(command, environment, new ConsoleInput(variables, firstSignIn), metrics);
+                new ConsoleProcess(command, environment, new ConsoleProcessInput(variables, firstSignIn), metrics);
         console.thread.start();
         console.hangCheck.start();
         return console;
@@ -142,7 +142,7 @@ public final class ConsoleProcess implements AutoCloseable {
         if (AotDetector.useGeneratedArtifacts()) {
             options.add("-D" + AotDetector.AOT_ENABLED + "=true");
         }
-        OwnProgram.ownJvmOptions().stream()
+        SelfLauncher.ownJvmOptions().stream()
                 .filter(option -> option.startsWith(AOT_CACHE_OPTION))
                 .map(option ->
                         Path.of(option.substring(AOT_CACHE_OPTION.length())).resolveSibling(AOT_CACHE))
@@ -226,7 +226,8 @@ public final class ConsoleProcess implements AutoCloseable {
 
     private void sendInput(Process started) {
         // Only the link of the first start is printed.
-        ConsoleInput sent = firstStart.isDone() ? new ConsoleInput(input.variables(), Optional.empty()) : input;
+        ConsoleProcessInput sent =
+                firstStart.isDone() ? new ConsoleProcessInput(input.variables(), Optional.empty()) : input;
         try {
             sent.write(new DataOutputStream(started.getOutputStream()));
         } catch (IOException _) {
@@ -241,7 +242,7 @@ public final class ConsoleProcess implements AutoCloseable {
             firstStart.complete(Optional.of(line.substring(ConsoleProcessCommand.READY.length())));
         } else if (line.startsWith(ConsoleMetrics.PREFIX)) {
             metrics.update(line);
-        } else if (!ForwardedLog.log(line)) {
+        } else if (!ParentProcessLogAppender.log(line)) {
             LOG.info("Output of the console: {}", line);
         }
     }

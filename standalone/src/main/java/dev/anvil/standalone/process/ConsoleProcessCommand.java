@@ -2,7 +2,7 @@ package dev.anvil.standalone.process;
 
 import dev.anvil.console.session.OneTimeSignInLink;
 import dev.anvil.runtime.watchdog.GarbageCollectionWatchdog;
-import dev.anvil.standalone.output.ForwardedLog;
+import dev.anvil.standalone.output.ParentProcessLogAppender;
 import dev.anvil.standalone.service.ConsoleService;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -34,10 +34,10 @@ public final class ConsoleProcessCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         PrintStream out = System.out;
-        ForwardedLog.install(out);
+        ParentProcessLogAppender.install(out);
         GarbageCollectionWatchdog.start();
         DataInputStream in = new DataInputStream(System.in);
-        ConsoleInput input = ConsoleInput.read(in);
+        ConsoleProcessInput input = ConsoleProcessInput.read(in);
         Thread.ofPlatform().daemon().name("parent").start(() -> awaitStop(in));
         OneTimeSignInLink links = new OneTimeSignInLink(new SecureRandom(), InstantSource.system());
         String path = input.firstSignIn().map(links::create).orElse("");

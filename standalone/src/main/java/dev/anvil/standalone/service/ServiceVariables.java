@@ -132,7 +132,8 @@ record ServiceVariables(UpSettings settings, Secrets secrets) {
         if (role == settings.roles().managementService()) {
             variables.put("server.address", settings.management().host());
             variables.put("server.port", String.valueOf(settings.management().port()));
-            variables.put("management.endpoint.health.group.readiness.include", ready + "," + SiblingHealth.NAME);
+            variables.put(
+                    "management.endpoint.health.group.readiness.include", ready + "," + CombinedServicesHealth.NAME);
         } else {
             variables.put(WEB_APPLICATION_TYPE, "none");
             variables.put(EXCLUDED_AUTO_CONFIGURATIONS, String.join(",", PROCESS_METRICS_AUTO_CONFIGURATIONS));

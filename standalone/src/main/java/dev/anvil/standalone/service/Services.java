@@ -17,8 +17,8 @@ import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.tls.ClusterTls;
-import dev.anvil.standalone.join.ClusterSettings;
 import dev.anvil.standalone.join.Invitations;
+import dev.anvil.standalone.join.JoinVariables;
 import dev.anvil.standalone.join.NodeAdmission;
 import dev.anvil.standalone.join.rpc.JoinGrpcService;
 import dev.anvil.standalone.meter.CombinedMetricsRegistry;
@@ -229,7 +229,10 @@ public final class Services implements AutoCloseable {
                     .filter(other -> !other.equals(name) && settings.roles().runs(roleOf(other)))
                     .collect(Collectors.toSet());
             RunningService.register(
-                    context, SiblingHealth.NAME, SiblingHealth.class, () -> new SiblingHealth(running, others));
+                    context,
+                    CombinedServicesHealth.NAME,
+                    CombinedServicesHealth.class,
+                    () -> new CombinedServicesHealth(running, others));
             RunningService.register(
                     context,
                     "metrics",
@@ -272,7 +275,7 @@ public final class Services implements AutoCloseable {
     private JoinGrpcService joinService() {
         return new JoinGrpcService(new NodeAdmission(
                 new Invitations(settings.folder()),
-                ClusterSettings.forNewNode(settings, variables.secrets()),
+                JoinVariables.forNewNode(settings, variables.secrets()),
                 JoinGrpcService.auditLog(() -> channels.open(metadata())),
                 InstantSource.system()));
     }

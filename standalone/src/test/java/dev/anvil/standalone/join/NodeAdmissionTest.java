@@ -46,7 +46,8 @@ class NodeAdmissionTest {
     /** Sends a request with the code. The ports are open if they listen with the greeting. */
     private EnvFile join(byte[] code, List<Integer> ports) {
         InvitationKey key = InvitationKey.of(code);
-        NewNode node = new NewNode("127.0.0.1", ports.get(0), ports.get(1), ports.get(2), GREETING);
+        JoiningNodeAddresses node =
+                new JoiningNodeAddresses("127.0.0.1", ports.get(0), ports.get(1), ports.get(2), GREETING);
         byte[] answer = admission.admit(key.id(), key.encrypt(Sender.NEW_NODE, node.toMessage()));
         assertThat(new String(answer)).doesNotContain("secret");
         return key.decrypt(Sender.INVITING_NODE, answer).orElseThrow();
@@ -54,8 +55,8 @@ class NodeAdmissionTest {
 
     private EnvFile joinWithOpenPorts(byte[] code) throws IOException {
         List<Integer> ports = freePorts();
-        try (OpenPorts _ =
-                OpenPorts.listen(List.of(local(ports.get(0)), local(ports.get(1))), local(ports.get(2)), GREETING)) {
+        try (PortProbeListener _ = PortProbeListener.listen(
+                List.of(local(ports.get(0)), local(ports.get(1))), local(ports.get(2)), GREETING)) {
             return join(code, ports);
         }
     }
@@ -87,8 +88,10 @@ class NodeAdmissionTest {
         byte[] code = invitations.create(now, VALIDITY);
         List<Integer> ports = freePorts();
         // Another server answers on the second port.
-        try (OpenPorts _ = OpenPorts.listen(List.of(local(ports.get(0))), local(ports.get(2)), GREETING);
-                OpenPorts _ = OpenPorts.listen(List.of(local(ports.get(1))), local(0), "others".getBytes())) {
+        try (PortProbeListener _ =
+                        PortProbeListener.listen(List.of(local(ports.get(0))), local(ports.get(2)), GREETING);
+                PortProbeListener _ =
+                        PortProbeListener.listen(List.of(local(ports.get(1))), local(0), "others".getBytes())) {
             assertThat(join(code, ports).values()).isEqualTo(Map.of(NodeAdmission.UNREACHABLE, ports.get(1) + "/tcp"));
         }
         assertThat(audit).isEmpty();
@@ -106,8 +109,10 @@ class NodeAdmissionTest {
     void requestsWithoutTheCodeAreRefused() throws IOException {
         InvitationKey key = InvitationKey.of(invitations.create(now, VALIDITY));
         InvitationKey other = InvitationKey.of(new byte[JoinToken.CODE_BYTES]);
-        byte[] request =
-                new NewNode("127.0.0.1", 1, 1, 1, GREETING).toMessage().render().getBytes();
+        byte[] request = new JoiningNodeAddresses("127.0.0.1", 1, 1, 1, GREETING)
+                .toMessage()
+                .render()
+                .getBytes();
         assertThatThrownBy(() -> admission.admit(key.id(), request)).isInstanceOf(ServiceFailure.class);
         assertThatThrownBy(() -> admission.admit(key.id(), other.encrypt(Sender.NEW_NODE, new EnvFile(Map.of()))))
                 .isInstanceOf(ServiceFailure.class);

@@ -15,8 +15,8 @@ import org.springframework.core.env.Environment;
 class DriveConfiguration {
 
     @Bean
-    MountTables mountTables() {
-        return MountTables.OF_THIS_MACHINE;
+    MissingMountDetector mountTables() {
+        return MissingMountDetector.OF_THIS_MACHINE;
     }
 
     @Bean

@@ -10,7 +10,7 @@ import dev.anvil.storage.engine.Superblock;
 import dev.anvil.storage.engine.SuperblockStore;
 import dev.anvil.storage.engine.disk.DriveProbe;
 import dev.anvil.storage.engine.disk.FolderDisk;
-import dev.anvil.storage.engine.disk.SharedSpace;
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class DriveOpener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DriveOpener.class);
 
     private final StorageSettings settings;
-    private final MountTables mounts;
+    private final MissingMountDetector mounts;
     private final InstantSource clock;
     private final SecureRandom random = new SecureRandom();
 
@@ -43,13 +43,13 @@ final class DriveOpener implements AutoCloseable {
     private final Map<Path, List<AutoCloseable>> opened = new ConcurrentHashMap<>();
 
     /** One entry per file system, so that its drives share one reserve. */
-    private final Map<Object, SharedSpace> spaces = new ConcurrentHashMap<>();
+    private final Map<Object, SharedFileSystemSpace> spaces = new ConcurrentHashMap<>();
 
     private volatile LastKnownDrives knownDrives = LastKnownDrives.NONE;
 
     private volatile boolean closed;
 
-    DriveOpener(StorageSettings settings, MountTables mounts, InstantSource clock) {
+    DriveOpener(StorageSettings settings, MissingMountDetector mounts, InstantSource clock) {
         this.mounts = mounts;
         this.settings = settings;
         this.clock = clock;
@@ -240,9 +240,9 @@ final class DriveOpener implements AutoCloseable {
     }
 
     private FolderDisk diskIn(Path folder) {
-        SharedSpace space = SharedFileSystemDetector.device(folder)
-                .map(device -> spaces.computeIfAbsent(device, _ -> new SharedSpace()))
-                .orElseGet(SharedSpace::new);
+        SharedFileSystemSpace space = SharedFileSystemDetector.device(folder)
+                .map(device -> spaces.computeIfAbsent(device, _ -> new SharedFileSystemSpace()))
+                .orElseGet(SharedFileSystemSpace::new);
         return new FolderDisk(
                 folder,
                 settings.directWrites(),

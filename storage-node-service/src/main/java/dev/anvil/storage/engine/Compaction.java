@@ -3,7 +3,7 @@ package dev.anvil.storage.engine;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.RecordReader.StoredRecord;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
-import dev.anvil.storage.engine.disk.SharedSpace;
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.RecordLocation;
 import dev.anvil.storage.engine.segment.RecordType;
@@ -37,7 +37,7 @@ final class Compaction {
     private final ReentrantLock lock;
     private final RecordReader records;
     private final CompactionThreshold threshold;
-    private final SharedSpace space;
+    private final SharedFileSystemSpace space;
     private final RateLimiter rateLimiter;
 
     /** Limits the rate of copying. Returns false if the drive is being closed. */
@@ -56,7 +56,7 @@ final class Compaction {
             ReentrantLock lock,
             RecordReader records,
             CompactionThreshold threshold,
-            SharedSpace space,
+            SharedFileSystemSpace space,
             RateLimiter rateLimiter) {
         this.log = log;
         this.appender = appender;

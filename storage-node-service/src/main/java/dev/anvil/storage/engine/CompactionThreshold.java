@@ -1,7 +1,7 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.storage.engine.disk.Disk;
-import dev.anvil.storage.engine.disk.SharedSpace;
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 
@@ -42,6 +42,6 @@ final class CompactionThreshold {
         double min = Math.min(MIN_DEAD_RATIO, maxDeadRatio);
         return new Tolerance(
                 min + (maxDeadRatio - min) * Math.min(1, free / AMPLE_FREE_SHARE),
-                SharedSpace.availableForCompaction(disk, reserveBytes));
+                SharedFileSystemSpace.availableForCompaction(disk, reserveBytes));
     }
 }

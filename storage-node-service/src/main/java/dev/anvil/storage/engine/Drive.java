@@ -54,7 +54,7 @@ public final class Drive implements AutoCloseable {
     private final InstantSource clock;
     private final ScrubSettings scrubSettings;
     private final Scrub scrub;
-    private final DriveThreads threads;
+    private final DriveIoExecutor threads;
 
     private final CountDownLatch closing = new CountDownLatch(1);
     private @Nullable Thread syncer;
@@ -80,7 +80,7 @@ public final class Drive implements AutoCloseable {
         this.clock = clock;
         this.scrubSettings = scrubSettings;
         health = new DriveHealth(superblock.drive() + " (" + disk + ")");
-        threads = new DriveThreads(superblock.drive().toString());
+        threads = new DriveIoExecutor(superblock.drive().toString());
         spares = new SpareSegments(disk, settings.segmentBytes(), settings.reserveBytes());
         spares.adopt();
         log = new SegmentLog(disk, superblock.drive(), settings, random, spares);

@@ -11,7 +11,8 @@ import java.time.Duration;
  * the file size
  * @param syncEveryBytes unsynced bytes that trigger a sync even if no caller waits, so that sealing never waits for
  * gigabytes
- * @param reserveBytes free space of the file system that only deletions and compaction may use; see {@link SharedSpace}
+ * @param reserveBytes free space of the file system that only deletions and compaction may use; see
+ *     {@link SharedFileSystemSpace}
  * @param maxOpenShards limit of shards being written at the same time
  * @param openShardLimit how long a shard may stay open without a new unit
  * @param compactAtDeadRatio dead share of a full segment from which it is compacted while the drive has enough free

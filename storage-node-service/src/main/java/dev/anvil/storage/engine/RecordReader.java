@@ -55,7 +55,7 @@ final class RecordReader {
 
     /** Lists the readable records of a full segment, from its footer or else by scanning it. */
     List<SegmentEntry> entriesOf(Segment segment) throws IOException {
-        ErrorTolerantFile bytes = new ErrorTolerantFile(segment.file(), segment.name(), readErrors);
+        BadBlockTolerantFile bytes = new BadBlockTolerantFile(segment.file(), segment.name(), readErrors);
         List<SegmentEntry> listed = SegmentFooter.readFrom(bytes, segment.file().size(), segment.salt());
         return listed != null ? listed : SegmentScan.of(segment, bytes).entries();
     }

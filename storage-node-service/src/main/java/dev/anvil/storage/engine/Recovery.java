@@ -129,7 +129,7 @@ final class Recovery {
     /** Returns empty if the file contains no records that could be read. */
     private Optional<Segment> identify(int number, DiskFile file, boolean isLast) throws IOException {
         String name = Segment.nameOf(number);
-        ErrorTolerantFile bytes = new ErrorTolerantFile(file, name, readErrors);
+        BadBlockTolerantFile bytes = new BadBlockTolerantFile(file, name, readErrors);
         Optional<SegmentHeader> header = readHeader(bytes);
         if (isLast && file.size() <= RecordHeader.SIZE && header.isEmpty()) {
             // The process ended while it created this segment, so nothing was written to it.
@@ -191,7 +191,7 @@ final class Recovery {
     }
 
     private List<SegmentEntry> entriesOf(Segment segment, boolean isLast) throws IOException {
-        ReadableFile bytes = new ErrorTolerantFile(segment.file(), segment.name(), readErrors);
+        ReadableFile bytes = new BadBlockTolerantFile(segment.file(), segment.name(), readErrors);
         List<SegmentEntry> listed = SegmentFooter.readFrom(bytes, segment.file().size(), segment.salt());
         if (listed == null) {
             return scan(segment, isLast);
@@ -206,8 +206,8 @@ final class Recovery {
         boolean fullyReadable;
         // Bypasses the page cache, which may contain data that a failed sync did not write. Such copies would count as
         // valid, and their originals would be deleted.
-        try (ErrorTolerantFile stored =
-                new ErrorTolerantFile(disk.openUncached(segment.name()), segment.name(), readErrors)) {
+        try (BadBlockTolerantFile stored =
+                new BadBlockTolerantFile(disk.openUncached(segment.name()), segment.name(), readErrors)) {
             scan = SegmentScan.of(segment, stored);
             fullyReadable = stored.isFullyReadable();
         }

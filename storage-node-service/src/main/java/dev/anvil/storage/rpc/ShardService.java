@@ -43,11 +43,11 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     private static final int DEFAULT_PAGE = 1_000;
 
     private final LocalDrives drives;
-    private final WriteSessions writes;
+    private final OpenWriteStreams writes;
     private final DeletionLogger deletions = new DeletionLogger();
     private final ReadBufferPool buffers;
 
-    ShardService(LocalDrives drives, WriteSessions writes, ReadBufferPool buffers) {
+    ShardService(LocalDrives drives, OpenWriteStreams writes, ReadBufferPool buffers) {
         this.drives = drives;
         this.writes = writes;
         this.buffers = buffers;
@@ -89,7 +89,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
             }
             ServerCallStreamObserver<OutgoingUnit> call = (ServerCallStreamObserver<OutgoingUnit>) out;
             call.setOnCancelHandler(() -> {});
-            call.setOnReadyHandler(new ReadSession(drive, shard, first, first + count, call, buffers));
+            call.setOnReadyHandler(new ShardReadStreamHandler(drive, shard, first, first + count, call, buffers));
         });
     }
 

@@ -127,7 +127,7 @@ class DriveOpenerTest {
         Path second = Files.createDirectory(root.toRealPath().resolve("disk-2"));
         String entries = "/dev/sdb " + first.toString().replace(" ", "\\040") + " xfs nofail 0 0\n" + "/dev/sdc\t"
                 + second + "/ xfs nofail 0 0\n";
-        MountTables mounts = new MountTables(
+        MissingMountDetector mounts = new MissingMountDetector(
                 Files.writeString(root.resolve("fstab"), "# disks\n/dev/sda2 none swap sw 0 0\n" + entries),
                 Files.writeString(root.resolve("mounts"), "/dev/sda1 / ext4 rw 0 0\n"));
         StorageSettings settings = settings("disk 1", "disk-2/anvil");
@@ -272,7 +272,8 @@ class DriveOpenerTest {
             }
             return Instant.now();
         };
-        try (DriveOpener opener = new DriveOpener(settings("disk-1", "disk-2"), MountTables.OF_THIS_MACHINE, clock)) {
+        try (DriveOpener opener =
+                new DriveOpener(settings("disk-1", "disk-2"), MissingMountDetector.OF_THIS_MACHINE, clock)) {
             LocalDrives drives = opener.openAll();
             assertThat(drives.open()).hasSize(1);
             assertThat(drives.all())
@@ -285,7 +286,7 @@ class DriveOpenerTest {
     }
 
     private DriveOpener opener(String... folders) {
-        return new DriveOpener(settings(folders), MountTables.OF_THIS_MACHINE, Instant::now);
+        return new DriveOpener(settings(folders), MissingMountDetector.OF_THIS_MACHINE, Instant::now);
     }
 
     private StorageSettings settings(String... folders) {

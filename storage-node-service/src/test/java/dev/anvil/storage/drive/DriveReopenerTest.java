@@ -55,7 +55,7 @@ class DriveReopenerTest {
                 Duration.ofDays(1),
                 "",
                 "");
-        opener = new DriveOpener(settings, MountTables.OF_THIS_MACHINE, this::clock);
+        opener = new DriveOpener(settings, MissingMountDetector.OF_THIS_MACHINE, this::clock);
         drives = opener.openAll();
         reopener = new DriveReopener(drives, opener, () -> now);
     }

@@ -6,7 +6,7 @@ import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.DiskFile;
 import dev.anvil.storage.engine.disk.FolderDisk;
-import dev.anvil.storage.engine.disk.SharedSpace;
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.disk.ZeroFiller;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,7 +85,8 @@ class DriveSpeedIT {
      * one writes zeros first.
      */
     private void leaveDeadSegments(String name, int count) throws IOException {
-        FolderDisk disk = new FolderDisk(Files.createDirectories(folder.resolve(name)), true, 1, new SharedSpace());
+        FolderDisk disk =
+                new FolderDisk(Files.createDirectories(folder.resolve(name)), true, 1, new SharedFileSystemSpace());
         for (int i = 1; i <= count; i++) {
             try (DiskFile file = disk.create("spare-" + i)) {
                 ZeroFiller.write(0, DriveSettings.DEFAULTS.segmentBytes(), file::write);
@@ -265,7 +266,7 @@ class DriveSpeedIT {
 
     private Drive open(String name, Superblock superblock) throws IOException {
         Path path = Files.createDirectories(folder.resolve(name));
-        FolderDisk disk = new FolderDisk(path, true, 1, new SharedSpace());
+        FolderDisk disk = new FolderDisk(path, true, 1, new SharedFileSystemSpace());
         SuperblockStore store = new SuperblockStore(disk);
         if (store.read().isEmpty()) {
             store.write(superblock);

@@ -2,7 +2,7 @@ package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.FolderDisk;
-import dev.anvil.storage.engine.disk.SharedSpace;
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ final class EngineProcess {
     private EngineProcess() {}
 
     public static void main(String[] args) throws Exception {
-        FolderDisk disk = new FolderDisk(Path.of(args[0]), true, 1, new SharedSpace());
+        FolderDisk disk = new FolderDisk(Path.of(args[0]), true, 1, new SharedFileSystemSpace());
         Superblock superblock = new SuperblockStore(disk).read().orElseThrow();
         Drive drive = Drive.open(
                 disk, superblock, SETTINGS, ScrubSettings.DEFAULTS, InstantSource.system(), new SplittableRandom());

@@ -6,7 +6,7 @@ import dev.anvil.storage.engine.disk.Disk;
 import dev.anvil.storage.engine.disk.DiskFile;
 import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.ReadableFile;
-import dev.anvil.storage.engine.disk.SharedSpace;
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,7 +33,7 @@ final class FakeDisk implements Disk {
     private final Map<String, FakeFile> visible = new TreeMap<>();
     private final Map<String, FakeFile> durable = new TreeMap<>();
     private long capacity = Long.MAX_VALUE / 2;
-    private final SharedSpace space = new SharedSpace();
+    private final SharedFileSystemSpace space = new SharedFileSystemSpace();
     private double failureRate;
     private volatile Runnable afterListing = () -> {};
     private Runnable afterWrite = () -> {};
@@ -271,7 +271,7 @@ final class FakeDisk implements Disk {
     }
 
     @Override
-    public SharedSpace space() {
+    public SharedFileSystemSpace space() {
         return space;
     }
 

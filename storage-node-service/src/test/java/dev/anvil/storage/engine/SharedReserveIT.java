@@ -9,7 +9,7 @@ import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.disk.FolderDisk;
-import dev.anvil.storage.engine.disk.SharedSpace;
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class SharedReserveIT {
     @BeforeEach
     void openDrives() throws IOException, InterruptedException {
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=48m", "anvil-test", folder.toString()), "cannot mount");
-        SharedSpace space = new SharedSpace();
+        SharedFileSystemSpace space = new SharedFileSystemSpace();
         for (int i = 0; i < DRIVES; i++) {
             Path own = folder.resolve("drive-" + i);
             FolderDisk.createFolder(own);

@@ -57,7 +57,7 @@ class ConventionsTest {
             Map.entry("BlockPipe", "included in the memory of a request"),
             Map.entry("GrpcUploadInputStream", "included in the memory of a request"),
             Map.entry("GrpcShardDamageReporter", "ids of shards"),
-            Map.entry("DriveThreads", "work for calls of other services"));
+            Map.entry("DriveIoExecutor", "work for calls of other services"));
 
     @Test
     void everyPackageIsNullMarked() {
@@ -145,7 +145,7 @@ class ConventionsTest {
                         "GlobalUrlSet",
                         "MinioAdminConfiguration",
                         "OnDatabaseUrlCondition",
-                        "OnSharedCacheUrl",
+                        "SharedCacheEnabledCondition",
                         "RegionalUrlSet",
                         "ServicePortAutoConfiguration",
                         "ServiceRuntimeAutoConfiguration");

@@ -2,7 +2,7 @@ package dev.anvil.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.gateway.auth.HistoryAccess;
+import dev.anvil.gateway.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.s3.S3Operation;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +26,7 @@ class PolicyActionsTest {
                 .collect(Collectors.toSet());
         // Additional permissions of other operations.
         known.addAll(Set.of("s3:BypassGovernanceRetention", "s3:ReplicateObject", "s3:ReplicateDelete"));
-        HistoryAccess.ACTIONS.forEach(permission -> known.add(permission.policyAction()));
+        RequiredHistoryPermission.ACTIONS.forEach(permission -> known.add(permission.policyAction()));
         try (InputStream file = S3Operation.class.getResourceAsStream("/console/policy-actions.txt")) {
             List<String> listed = new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8)
                     .lines()

@@ -1,7 +1,7 @@
 package dev.anvil.benchmarks;
 
-import dev.anvil.benchmarks.s3.BenchCompareStores;
-import dev.anvil.benchmarks.s3.BenchS3;
+import dev.anvil.benchmarks.s3.CompareStoresCommand;
+import dev.anvil.benchmarks.s3.S3BenchmarkCommand;
 import java.io.IOException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
         name = "anvil bench",
         description = "Measures the throughput and latency of S3 stores.",
         mixinStandardHelpOptions = true,
-        subcommands = {BenchS3.class, BenchCompareStores.class},
+        subcommands = {S3BenchmarkCommand.class, CompareStoresCommand.class},
         synopsisSubcommandLabel = "s3 | compare")
 public final class Bench {
     private Bench() {}

@@ -19,7 +19,7 @@ class ChangeTest {
             EnumSet.of(S3Operation.CREATE_MULTIPART_UPLOAD, S3Operation.UPLOAD_PART, S3Operation.UPLOAD_PART_COPY),
             "stores objects like PUT_OBJECT",
             EnumSet.of(S3Operation.POST_OBJECT),
-            "adds objects without a recorded change; AccessLogsIT tests it",
+            "adds objects without a recorded change; AccessLogCollectorIT tests it",
             EnumSet.of(S3Operation.PUT_BUCKET_LOGGING),
             "the methods for objects have entries of their own; HistoryApiIT tests the others",
             EnumSet.of(S3Operation.BUCKET_HISTORY, S3Operation.ACCOUNT_HISTORY),

@@ -49,7 +49,7 @@ enum Scenario {
             "port HTTP_BIND_ADDR",
             "port ANVIL_CONSOLE_PORT",
             "port *_MANAGEMENT_PORT",
-            "http HealthPage"),
+            "http HealthCheckHandler"),
     HALF_REQUEST_HEADS(
             ANONYMOUS,
             "incomplete request heads",
@@ -72,7 +72,7 @@ enum Scenario {
                     Many.CONNECTIONS,
                     _ -> target.head("GET /ready").repeat(4_000),
                     ""),
-            "http HealthPage"),
+            "http HealthCheckHandler"),
     OPEN_CALLS(
             ANONYMOUS,
             "gRPC calls without a token that stay open",
@@ -246,7 +246,7 @@ enum Scenario {
             "console search.*",
             "console object.BulkActionController",
             "console object.FolderListingController",
-            "console object.MetadataController",
+            "console object.ObjectTagsAndMetadataController",
             "console object.ObjectPageController",
             "console object.VersionController",
             "console object.UploadController",

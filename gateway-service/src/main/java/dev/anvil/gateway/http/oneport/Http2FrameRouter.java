@@ -1,7 +1,7 @@
 package dev.anvil.gateway.http.oneport;
 
+import dev.anvil.gateway.admission.GrpcCallMemoryLimiter;
 import dev.anvil.gateway.admission.GrpcCallSizeLimits;
-import dev.anvil.gateway.admission.OpenGrpcCalls;
 import dev.anvil.runtime.memory.MemoryAccount;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -39,7 +39,7 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
     private final GrpcCallSizeLimits sizes;
     private final Http2Connection.PropertyKey s3RequestKey;
     private final Http2Connection.PropertyKey callKey;
-    private final OnePortMemory memory;
+    private final OnePortMemoryLimits memory;
     private final OnePortConnectionLimiter.Connection connection;
     private final Duration timeout;
     private boolean timeoutCheckScheduled;
@@ -47,14 +47,14 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
     /** An open gRPC call with the bytes that it may still send, and those that are buffered until it is complete. */
     private static final class GrpcCall {
         private final long startNanos = System.nanoTime();
-        private final OpenGrpcCalls.Call open;
+        private final GrpcCallMemoryLimiter.Call open;
         private final MemoryAccount incompleteCalls;
         private final boolean limited;
         private long remainingBytes;
         private long incompleteBytes;
 
         /** @param maxBytes may be {@link GrpcCallSizeLimits#UNLIMITED} */
-        GrpcCall(OpenGrpcCalls.Call open, MemoryAccount incompleteCalls, long maxBytes) {
+        GrpcCall(GrpcCallMemoryLimiter.Call open, MemoryAccount incompleteCalls, long maxBytes) {
             this.open = open;
             this.incompleteCalls = incompleteCalls;
             this.limited = maxBytes != GrpcCallSizeLimits.UNLIMITED;
@@ -95,7 +95,7 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
             TomcatConnectionFactory tomcatConnections,
             GrpcCallSizeLimits sizes,
             OnePortConnectionLimiter.Connection connection,
-            OnePortMemory memory,
+            OnePortMemoryLimits memory,
             Duration timeout) {
         super(grpc);
         this.memory = memory;
@@ -113,7 +113,7 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
             TomcatConnectionFactory tomcatConnections,
             GrpcCallSizeLimits sizes,
             OnePortConnectionLimiter.Connection connection,
-            OnePortMemory memory,
+            OnePortMemoryLimits memory,
             Duration timeout) {
         Http2FrameRouter router = new Http2FrameRouter(
                 http2.decoder().frameListener(), http2, tomcatConnections, sizes, connection, memory, timeout);
@@ -160,7 +160,8 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         } else if (stream == null || callOf(stream) != null) {
             super.onHeadersRead(context, id, headers, dependency, weight, exclusive, padding, last);
         } else if (isGrpc(headers)) {
-            Optional<OpenGrpcCalls.Call> call = openCall(new Http2ClientStream(http2, context, stream), headers);
+            Optional<GrpcCallMemoryLimiter.Call> call =
+                    openCall(new Http2ClientStream(http2, context, stream), headers);
             if (call.isPresent()) {
                 call.get().receive(() -> {
                     super.onHeadersRead(context, id, headers, dependency, weight, exclusive, padding, last);
@@ -172,12 +173,12 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         }
     }
 
-    private Optional<OpenGrpcCalls.Call> openCall(Http2ClientStream client, Http2Headers headers) {
+    private Optional<GrpcCallMemoryLimiter.Call> openCall(Http2ClientStream client, Http2Headers headers) {
         long headerBytes = 0;
         for (Map.Entry<CharSequence, CharSequence> header : headers) {
             headerBytes += header.getKey().length() + header.getValue().length();
         }
-        Optional<OpenGrpcCalls.Call> opened = memory.calls()
+        Optional<GrpcCallMemoryLimiter.Call> opened = memory.calls()
                 .open(
                         headerBytes,
                         () -> client.context().executor().execute(() -> client.reset(Http2Error.ENHANCE_YOUR_CALM)));

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.http.oneport;
 
+import dev.anvil.gateway.admission.GrpcCallMemoryLimiter;
 import dev.anvil.gateway.admission.GrpcCallSizeLimits;
 import dev.anvil.gateway.admission.GrpcMessageSizeLimiter;
 import dev.anvil.gateway.admission.MalformedGrpcMessageInterceptor;
-import dev.anvil.gateway.admission.OpenGrpcCalls;
 import dev.anvil.gateway.http.ClientAddressResolver;
 import dev.anvil.gateway.http.ClientConnectionSettings;
 import dev.anvil.gateway.http.ListenAddresses;
@@ -75,8 +75,8 @@ class OnePortConfiguration {
     }
 
     @Bean
-    OnePortMemory onePortMemory(MemoryBudget memory) {
-        return OnePortMemory.open(memory);
+    OnePortMemoryLimits onePortMemory(MemoryBudget memory) {
+        return OnePortMemoryLimits.open(memory);
     }
 
     @Bean
@@ -86,7 +86,7 @@ class OnePortConfiguration {
             ClientAddressResolver clients,
             ClientConnectionSettings connectionSettings,
             GrpcCallSizeLimits sizes,
-            OnePortMemory memory,
+            OnePortMemoryLimits memory,
             ObjectProvider<NodePort> nodePort,
             SslBundles bundles,
             GrpcServiceDiscoverer services,
@@ -104,7 +104,7 @@ class OnePortConfiguration {
                 .maxRstFramesPerWindow(MAX_RESETS, RESETS_WINDOW_SECONDS)
                 .maxConnectionIdle(IDLE_MINUTES, TimeUnit.MINUTES)
                 .handshakeTimeout(HANDSHAKE_TIMEOUT_DAYS, TimeUnit.DAYS)
-                .addStreamTracerFactory(OpenGrpcCalls.TRACERS));
+                .addStreamTracerFactory(GrpcCallMemoryLimiter.TRACERS));
         OnePortServerFactory factory = new OnePortServerFactory(
                 addresses.api(),
                 allCustomizers,

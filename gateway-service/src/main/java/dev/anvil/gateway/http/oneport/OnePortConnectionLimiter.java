@@ -1,6 +1,6 @@
 package dev.anvil.gateway.http.oneport;
 
-import dev.anvil.runtime.port.UnverifiedConnections;
+import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
 import java.util.Comparator;
@@ -76,7 +76,7 @@ final class OnePortConnectionLimiter {
     synchronized Connection add(Channel channel) {
         Connection added = new Connection(channel);
         if (connections.size() >= limit && !displaceIdle() && connections.size() >= BUSY_FACTOR * limit) {
-            UnverifiedConnections.closeAtOnce(channel);
+            UnverifiedConnectionLimiter.closeAtOnce(channel);
             return added;
         }
         connections.add(added);
@@ -93,7 +93,7 @@ final class OnePortConnectionLimiter {
         oldest.ifPresent(connection -> {
             // At once, so that the next connection displaces another one.
             connections.remove(connection);
-            UnverifiedConnections.closeAtOnce(connection.channel);
+            UnverifiedConnectionLimiter.closeAtOnce(connection.channel);
         });
         return oldest.isPresent();
     }

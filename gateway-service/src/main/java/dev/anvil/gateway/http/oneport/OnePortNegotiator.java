@@ -24,11 +24,11 @@ final class OnePortNegotiator implements ProtocolNegotiator {
     private final ProtocolNegotiator plaintext = InternalProtocolNegotiators.serverPlaintext();
     private final TomcatConnectionFactory tomcatConnections;
     private final ConnectionRelay relay;
-    private final Optional<NodeConnections> nodes;
+    private final Optional<NodeConnectionAcceptor> nodes;
     private final OnePortTls tls;
     private final Duration timeout;
     private final GrpcCallSizeLimits sizes;
-    private final OnePortMemory memory;
+    private final OnePortMemoryLimits memory;
     private final OnePortConnectionLimiter connections;
     private final SlowResponseAborter responses;
     private final Duration maxBlocked;
@@ -39,7 +39,7 @@ final class OnePortNegotiator implements ProtocolNegotiator {
             OnePortTls tls,
             ClientConnectionSettings connectionSettings,
             GrpcCallSizeLimits sizes,
-            OnePortMemory memory) {
+            OnePortMemoryLimits memory) {
         this.tomcatConnections = tomcatConnections;
         this.memory = memory;
         this.responses = new SlowResponseAborter(
@@ -49,7 +49,7 @@ final class OnePortNegotiator implements ProtocolNegotiator {
         this.maxBlocked = connectionSettings.minRate().grace().dividedBy(2);
         this.relay = new ConnectionRelay(
                 client -> tomcatConnections.open(client, RelayHandler.ofResponses(client, responses)));
-        this.nodes = nodePort.map(NodeConnections::new);
+        this.nodes = nodePort.map(NodeConnectionAcceptor::new);
         this.tls = tls;
         this.timeout = connectionSettings.timeout();
         this.sizes = sizes;

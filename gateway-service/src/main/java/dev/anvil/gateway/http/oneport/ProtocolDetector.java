@@ -36,7 +36,7 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     private final OnePortConnectionLimiter connections;
     private final Function<OnePortConnectionLimiter.Connection, ChannelHandler> http2Handlers;
     private final ConnectionRelay relay;
-    private final Optional<NodeConnections> nodes;
+    private final Optional<NodeConnectionAcceptor> nodes;
     private final OnePortTls tls;
     private final Duration timeout;
     /** Events for gRPC's handler, which is added later. */
@@ -51,7 +51,7 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
             OnePortConnectionLimiter connections,
             Function<OnePortConnectionLimiter.Connection, ChannelHandler> http2Handlers,
             ConnectionRelay relay,
-            Optional<NodeConnections> nodes,
+            Optional<NodeConnectionAcceptor> nodes,
             OnePortTls tls,
             Duration timeout) {
         this.connections = connections;
@@ -108,7 +108,9 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
 
     /** This handler keeps the decrypted data until the relay is connected. */
     private void startTls(
-            ChannelHandlerContext context, NodeConnections otherNodes, OnePortConnectionLimiter.Connection accepted) {
+            ChannelHandlerContext context,
+            NodeConnectionAcceptor otherNodes,
+            OnePortConnectionLimiter.Connection accepted) {
         ByteBuf encrypted = takeReceived();
         SslHandler handler = otherNodes.newHandler(context.alloc(), context.channel(), () -> {
             accepted.markBusy();

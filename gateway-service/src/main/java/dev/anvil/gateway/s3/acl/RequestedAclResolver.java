@@ -10,7 +10,7 @@ import dev.anvil.gateway.auth.BucketAccessControl;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
-import dev.anvil.gateway.s3.AccessCheck;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -27,9 +27,9 @@ public final class RequestedAclResolver {
     private static final int MAX_DOCUMENT_BYTES = 256 * 1024;
 
     private final GranteeLookup grantees;
-    private final AccessCheck access;
+    private final S3RequestAuthorizer access;
 
-    RequestedAclResolver(TenantSource tenants, AccessCheck access) {
+    RequestedAclResolver(TenantSource tenants, S3RequestAuthorizer access) {
         this.grantees = new GranteeLookup(tenants);
         this.access = access;
     }

@@ -4,7 +4,7 @@ import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.attribute.VersionProtection;
@@ -13,17 +13,17 @@ import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.BodyDigests;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.body.DigestingBodyStreamFactory;
-import dev.anvil.gateway.body.FormFile;
+import dev.anvil.gateway.body.FormUploadBody;
 import dev.anvil.gateway.catalogue.StagingBuckets;
 import dev.anvil.gateway.content.ContentWriter;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
 import dev.anvil.gateway.quota.QuotaGuard;
-import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.RequestTarget;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
@@ -38,9 +38,9 @@ import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.CpuTimeSlicer;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.RequestHeaders;
-import dev.anvil.s3.http.TimeSlice;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -91,7 +91,7 @@ public final class ArchiveExtraction {
     private final ContentWriter contents;
     private final ObjectEncryptionKeyResolver keys;
     private final RequestedAclResolver acls;
-    private final AccessCheck access;
+    private final S3RequestAuthorizer access;
     private final QuotaGuard quotas;
     private final InstantSource clock;
 
@@ -101,7 +101,7 @@ public final class ArchiveExtraction {
             ContentWriter contents,
             ObjectEncryptionKeyResolver keys,
             RequestedAclResolver acls,
-            AccessCheck access,
+            S3RequestAuthorizer access,
             QuotaGuard quotas,
             InstantSource clock) {
         this.stagingBuckets = stagingBuckets;
@@ -163,7 +163,7 @@ public final class ArchiveExtraction {
         // A presigned URL or a form permits one key, and its holder chooses the body.
         if (context.caller() instanceof Caller.Anonymous
                 || context.isPresigned()
-                || context.body() instanceof FormFile) {
+                || context.body() instanceof FormUploadBody) {
             throw new S3ErrorException(
                     S3ErrorCode.ACCESS_DENIED,
                     "Archives are only extracted by PutObject with the header Authorization.");
@@ -177,7 +177,7 @@ public final class ArchiveExtraction {
         keys.forNewObject(context.headers(), request.bucket());
         acls.ofNewObject(context, request.bucket());
         UploadHeaders.checksums(context.body());
-        UnreadHeaderCheck.require(context.headers());
+        UnsupportedHeaderCheck.require(context.headers());
     }
 
     private void discard(BucketId staging, Exception cause) {
@@ -193,7 +193,7 @@ public final class ArchiveExtraction {
         String folder = context.header(OPTIONS + "prefix").orElse("").replaceFirst("^/", "");
         String prefix = folder.isEmpty() || folder.endsWith("/") ? folder : folder + "/";
         SequencedMap<ObjectKey, Future<?>> running = new LinkedHashMap<>();
-        TimeSlice slice = new TimeSlice();
+        CpuTimeSlicer slice = new CpuTimeSlicer();
         QuotaGuard.Batch quota = quotas.startBatch(request.bucket());
         try (ArchiveReader archive = new ArchiveReader(body);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -265,7 +265,7 @@ public final class ArchiveExtraction {
 
     private CommittedVersion store(NewObject object, InputStream bytes) throws IOException {
         try (BodyStream body = DigestingBodyStreamFactory.openOnCallingThread(bytes, CHECKSUMS)) {
-            StoredContent content = contents.write(body, object.dataKey()).toStoredContent(CHECKSUMS);
+            UncommittedContent content = contents.write(body, object.dataKey()).toStoredContent(CHECKSUMS);
             ObjectCommit commit = new ObjectCommit(
                     object.staging(),
                     object.key(),

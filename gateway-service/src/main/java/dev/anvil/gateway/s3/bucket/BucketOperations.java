@@ -18,14 +18,14 @@ import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.BucketPage;
-import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.header.NumberParameter;
 import dev.anvil.gateway.s3.header.PageTokenCodec;
@@ -59,7 +59,7 @@ final class BucketOperations implements S3OperationProvider {
     private final BucketLookup lookup;
     private final RegionName region;
     private final CatalogueChangeListeners listeners;
-    private final AccessCheck access;
+    private final S3RequestAuthorizer access;
     private final RequestedAclResolver acls;
     private final ObjectCatalogue objects;
 
@@ -68,7 +68,7 @@ final class BucketOperations implements S3OperationProvider {
             BucketLookup lookup,
             RegionName region,
             CatalogueChangeListeners listeners,
-            AccessCheck access,
+            S3RequestAuthorizer access,
             RequestedAclResolver acls,
             ObjectCatalogue objects) {
         this.buckets = buckets;
@@ -148,7 +148,7 @@ final class BucketOperations implements S3OperationProvider {
         S3RequestContext context = request.context();
         Map<BucketSetting, String> settings = readConfiguration(context);
         settings.putAll(settings(context));
-        UnreadHeaderCheck.require(context.headers());
+        UnsupportedHeaderCheck.require(context.headers());
         try {
             buckets.create(
                     new NewBucket(request.name(), context.app().tenant().id(), region, BucketSetting.byName(settings)),
@@ -240,7 +240,7 @@ final class BucketOperations implements S3OperationProvider {
 
     /** Deletes an empty bucket. */
     private S3Response delete(S3Request.OfBucket request) {
-        UnreadHeaderCheck.require(request.context().headers());
+        UnsupportedHeaderCheck.require(request.context().headers());
         try {
             buckets.delete(
                     request.bucket().name(),

@@ -6,16 +6,16 @@ import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.BlockPool;
 import dev.anvil.gateway.body.BodyStream;
-import dev.anvil.gateway.body.FormFile;
-import dev.anvil.gateway.s3.AccessCheck;
+import dev.anvil.gateway.body.FormUploadBody;
 import dev.anvil.gateway.s3.HandlerTable;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.signature.PostPolicySignatureVerifier;
 import dev.anvil.signature.SigV2Setting;
 import java.io.IOException;
@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class PostObjectOperation implements S3OperationProvider {
     private final PostPolicySignatureVerifier<Caller.App> signatures;
-    private final AccessCheck access;
+    private final S3RequestAuthorizer access;
     private final Supplier<S3OperationHandler> putHandler;
     private final BlockPool blocks;
 
@@ -42,7 +42,7 @@ final class PostObjectOperation implements S3OperationProvider {
     PostObjectOperation(
             AccessKeyResolver keys,
             SigV2Setting sigV2,
-            AccessCheck access,
+            S3RequestAuthorizer access,
             ObjectProvider<HandlerTable> handlers,
             BlockPool blocks) {
         this.signatures = new PostPolicySignatureVerifier<>(keys, sigV2);
@@ -66,11 +66,12 @@ final class PostObjectOperation implements S3OperationProvider {
                     signatures.verify(form.fields(), context.origin().region()));
             PostPolicyCondition.Length bounds = checkPolicy(form, request, put, context.received());
             FormFileInputStream file = new FormFileInputStream(form.file(), bounds);
-            try (FormFile content = new FormFile(file, maxFileBytes(context, form), put.headers(), blocks)) {
+            try (FormUploadBody content =
+                    new FormUploadBody(file, maxFileBytes(context, form), put.headers(), blocks)) {
                 S3Request.OfObject putRequest =
                         new S3Request.OfObject(putContext(context, put, signer, content), request.bucket(), put.key());
                 access.authorize(putRequest);
-                UnreadHeaderCheck.require(context.headers());
+                UnsupportedHeaderCheck.require(context.headers());
                 S3Response stored = putHandler.get().handle(putRequest);
                 body.digests();
                 return FormResponse.of(form, request, put.key(), stored);
@@ -99,7 +100,7 @@ final class PostObjectOperation implements S3OperationProvider {
     }
 
     private static S3RequestContext putContext(
-            S3RequestContext context, FormPutObjectRequest put, Caller signer, FormFile content) {
+            S3RequestContext context, FormPutObjectRequest put, Caller signer, FormUploadBody content) {
         return new S3RequestContext(
                 context.requestId(),
                 context.received(),

@@ -3,8 +3,8 @@ package dev.anvil.gateway.s3.header;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
-import dev.anvil.catalogue.lifecycle.LifecycleCalendar;
 import dev.anvil.catalogue.lifecycle.LifecycleDocumentParser;
+import dev.anvil.catalogue.lifecycle.LifecycleDueTimeCalculator;
 import dev.anvil.catalogue.lifecycle.LifecycleRules;
 import dev.anvil.gateway.cache.ParsedBucketSettingsCache;
 import dev.anvil.gateway.s3.S3Response;
@@ -26,7 +26,7 @@ public final class ExpirationHeader {
             S3Response response, Bucket bucket, ObjectKey key, long size, Instant modified, List<Tag> tags) {
         return RULES.of(bucket)
                 .flatMap(rules -> rules.currentVersionExpiration(
-                        LifecycleCalendar.DEFAULT,
+                        LifecycleDueTimeCalculator.DEFAULT,
                         key.value(),
                         size,
                         modified,

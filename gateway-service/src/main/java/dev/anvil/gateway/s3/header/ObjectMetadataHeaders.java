@@ -5,9 +5,9 @@ import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.EncodedHeaders;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.RequestHeaders;
+import dev.anvil.s3.http.Rfc2047HeaderCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -40,7 +40,7 @@ public final class ObjectMetadataHeaders {
     private ObjectMetadataHeaders() {}
 
     public static ObjectAttributes of(RequestHeaders received) {
-        RequestHeaders headers = EncodedHeaders.decode(received);
+        RequestHeaders headers = Rfc2047HeaderCodec.decode(received);
         Map<ObjectHeader, String> stored = new EnumMap<>(ObjectHeader.class);
         for (ObjectHeader header : ObjectHeader.values()) {
             String value = switch (header) {

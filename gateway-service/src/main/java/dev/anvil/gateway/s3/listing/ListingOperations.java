@@ -7,7 +7,7 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.listing.ObjectPage;
 import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.catalogue.listing.VersionQuery;
-import dev.anvil.gateway.s3.PastBucket;
+import dev.anvil.gateway.s3.PointInTimeBucket;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
@@ -56,7 +56,7 @@ final class ListingOperations implements S3OperationProvider {
         ListingKeyEncoder text = listRequest.text();
         ListingXml listing = new ListingXml(xml, text);
         xml.openRoot("ListBucketResult")
-                .element("Name", PastBucket.nameOf(listRequest.bucket()).value())
+                .element("Name", PointInTimeBucket.nameOf(listRequest.bucket()).value())
                 // Version 1 does not encode this element.
                 .element("Prefix", listRequest.prefix())
                 .element("Marker", text.encode(marker));
@@ -99,7 +99,7 @@ final class ListingOperations implements S3OperationProvider {
         ListingKeyEncoder text = listRequest.text();
         ListingXml listing = new ListingXml(xml, text);
         xml.openRoot("ListBucketResult")
-                .element("Name", PastBucket.nameOf(listRequest.bucket()).value())
+                .element("Name", PointInTimeBucket.nameOf(listRequest.bucket()).value())
                 .element("Prefix", text.encode(listRequest.prefix()))
                 .element("KeyCount", page.entries().size())
                 .element("MaxKeys", listRequest.limit());
@@ -151,7 +151,7 @@ final class ListingOperations implements S3OperationProvider {
             XmlWriter xml, Bucket bucket, VersionQuery query, ListingKeyEncoder text, VersionPage page) {
         ListingXml listing = new ListingXml(xml, text);
         xml.openRoot("ListVersionsResult")
-                .element("Name", PastBucket.nameOf(bucket).value())
+                .element("Name", PointInTimeBucket.nameOf(bucket).value())
                 .element("Prefix", text.encode(query.prefix()))
                 .element("KeyMarker", text.encode(query.keyMarker()))
                 .element("VersionIdMarker", query.versionMarker());

@@ -50,7 +50,7 @@ final class AccessLogDelivery implements AutoCloseable {
     private static final DateTimeFormatter PARTITION =
             DateTimeFormatter.ofPattern("yyyy/MM/dd/").withZone(ZoneOffset.UTC);
 
-    private final AccessLogs logs;
+    private final AccessLogCollector logs;
     private final BucketLookup buckets;
     private final LogDeliveryPermission permission;
     private final TenantSource tenants;
@@ -60,7 +60,7 @@ final class AccessLogDelivery implements AutoCloseable {
     private final InstantSource clock;
 
     AccessLogDelivery(
-            AccessLogs logs,
+            AccessLogCollector logs,
             BucketLookup buckets,
             LogDeliveryPermission permission,
             TenantSource tenants,
@@ -93,9 +93,9 @@ final class AccessLogDelivery implements AutoCloseable {
     }
 
     /** Throws the first failure at the end, so that one log does not delay the others. */
-    private void deliver(List<PendingLog> pending) {
+    private void deliver(List<AccessLogBuffer> pending) {
         RuntimeException failure = null;
-        for (PendingLog log : pending) {
+        for (AccessLogBuffer log : pending) {
             try {
                 deliver(log);
             } catch (RuntimeException e) {
@@ -110,7 +110,7 @@ final class AccessLogDelivery implements AutoCloseable {
     }
 
     /** Throws an exception if the records can be stored later. */
-    private void deliver(PendingLog log) {
+    private void deliver(AccessLogBuffer log) {
         byte[] records = log.records();
         if (records.length == 0) {
             return;
@@ -131,7 +131,7 @@ final class AccessLogDelivery implements AutoCloseable {
     }
 
     /** At a low level, because users can cause it. The metric counts all of them. */
-    private static void reportLoss(PendingLog log, RuntimeException cause) {
+    private static void reportLoss(AccessLogBuffer log, RuntimeException cause) {
         LOG.debug(
                 "The access log of {} cannot be stored in {}: {}",
                 log.source().name(),
@@ -139,8 +139,8 @@ final class AccessLogDelivery implements AutoCloseable {
                 cause.getMessage());
     }
 
-    private void store(PendingLog log, byte[] records) {
-        LoggingRule rule = log.id().rule();
+    private void store(AccessLogBuffer log, byte[] records) {
+        BucketLoggingTarget rule = log.id().rule();
         Bucket target = buckets.find(rule.target())
                 .filter(found -> found.region().equals(log.source().region())
                         && permission.isGranted(log.source(), found, rule.prefix()))
@@ -168,8 +168,8 @@ final class AccessLogDelivery implements AutoCloseable {
         }
     }
 
-    private String keyOf(PendingLog log, Instant now) {
-        LoggingRule rule = log.id().rule();
+    private String keyOf(AccessLogBuffer log, Instant now) {
+        BucketLoggingTarget rule = log.id().rule();
         String unique = HexFormat.of()
                 .toHexDigits(ThreadLocalRandom.current().nextLong())
                 .toUpperCase(Locale.ROOT);
@@ -192,7 +192,7 @@ final class AccessLogDelivery implements AutoCloseable {
 
     @Bean
     BackgroundTask accessLogDeliveries(MeterRegistry meters) {
-        FunctionCounter.builder("anvil.access.log.lost", logs, AccessLogs::lostBytes)
+        FunctionCounter.builder("anvil.access.log.lost", logs, AccessLogCollector::lostBytes)
                 .description("Bytes of access logs of buckets that could not be stored")
                 .baseUnit("bytes")
                 .register(meters);

@@ -4,7 +4,7 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
-import dev.anvil.gateway.s3.AccessCheck;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.policy.Policy;
 import dev.anvil.policy.PolicyDecision;
@@ -23,10 +23,10 @@ import org.springframework.stereotype.Component;
 public final class LogDeliveryPermission {
     public static final String SERVICE = "logging.s3.amazonaws.com";
 
-    private final AccessCheck access;
+    private final S3RequestAuthorizer access;
     private final TenantSource tenants;
 
-    LogDeliveryPermission(AccessCheck access, TenantSource tenants) {
+    LogDeliveryPermission(S3RequestAuthorizer access, TenantSource tenants) {
         this.access = access;
         this.tenants = tenants;
     }

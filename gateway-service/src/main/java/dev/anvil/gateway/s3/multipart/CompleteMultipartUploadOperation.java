@@ -18,7 +18,7 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.OriginalVersionParser;
@@ -76,7 +76,7 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
         Optional<Encryption> encryption =
                 upload.flatMap(found -> keys.forPart(context.headers(), found)).map(NewObjectDataKey::encryption);
         // Completing an upload again changes nothing, and needs fewer headers.
-        upload.ifPresent(_ -> UnreadHeaderCheck.require(context.headers()));
+        upload.ifPresent(_ -> UnsupportedHeaderCheck.require(context.headers()));
         VersionId version = VersionId.create(clock.instant());
         CommittedVersion committed = bucketRetry.call(
                 request.bucket(),

@@ -24,7 +24,7 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
@@ -83,7 +83,7 @@ final class MultipartUploadOperations implements S3OperationProvider {
                         .with(encryption.orElse(null)))
                 .withAcl(acls.ofNewObject(context, request.bucket())));
         UploadChecksumType checksum = UploadChecksumType.of(context.headers());
-        UnreadHeaderCheck.require(context.headers());
+        UnsupportedHeaderCheck.require(context.headers());
         OriginalVersion original = origin.requireNew(attributes);
         Upload upload = bucketRetry.call(
                 request.bucket(),
@@ -105,7 +105,7 @@ final class MultipartUploadOperations implements S3OperationProvider {
 
     /** Aborts an upload and deletes its parts. */
     private S3Response abort(S3Request.OfObject request) {
-        UnreadHeaderCheck.require(request.context().headers());
+        UnsupportedHeaderCheck.require(request.context().headers());
         return bucketRetry.call(request.bucket(), bucket -> {
             uploads.abort(UploadParameters.in(bucket, request));
             return S3Response.noContent();

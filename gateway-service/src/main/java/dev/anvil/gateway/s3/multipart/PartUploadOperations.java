@@ -2,7 +2,7 @@ package dev.anvil.gateway.s3.multipart;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.catalogue.multipart.PartCommit;
@@ -18,7 +18,7 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.CopySourceRangeParser;
@@ -76,8 +76,8 @@ final class PartUploadOperations implements S3OperationProvider {
         Upload upload = find(request);
         Set<Algorithm> checksums = checksums(upload, context);
         Optional<NewObjectDataKey> dataKey = keys.forPart(context.headers(), upload);
-        UnreadHeaderCheck.require(context.headers());
-        StoredContent content = writer.write(context.body().open(checksums), dataKey.orElse(null))
+        UnsupportedHeaderCheck.require(context.headers());
+        UncommittedContent content = writer.write(context.body().open(checksums), dataKey.orElse(null))
                 .toStoredContent(checksums);
         commit(request, number, content);
         return ChecksumCodec.addTo(
@@ -130,8 +130,8 @@ final class PartUploadOperations implements S3OperationProvider {
         Optional<NewObjectDataKey> targetKey = keys.forPart(context.headers(), upload);
         Algorithm algorithm = upload.checksumAlgorithm();
         Set<Algorithm> checksums = Set.of(algorithm == null ? UploadChecksumType.DEFAULT_ALGORITHM : algorithm);
-        UnreadHeaderCheck.require(context.headers());
-        StoredContent content = copier.copy(
+        UnsupportedHeaderCheck.require(context.headers());
+        UncommittedContent content = copier.copy(
                         source.version(), sourceKey.orElse(null), range, checksums, targetKey.orElse(null))
                 .toStoredContent(checksums);
         Instant modified = commit(request, number, content);
@@ -144,7 +144,8 @@ final class PartUploadOperations implements S3OperationProvider {
                 .xml(xml -> write(xml, content, algorithm == null ? List.of() : content.checksums(), modified));
     }
 
-    private static void write(XmlWriter xml, StoredContent content, List<StoredChecksum> checksums, Instant modified) {
+    private static void write(
+            XmlWriter xml, UncommittedContent content, List<StoredChecksum> checksums, Instant modified) {
         xml.openRoot("CopyPartResult")
                 .element("LastModified", modified)
                 .element("ETag", content.etag().quoted());
@@ -157,7 +158,7 @@ final class PartUploadOperations implements S3OperationProvider {
     }
 
     /** Returns the time of the part. */
-    private Instant commit(S3Request.OfObject request, int number, StoredContent content) {
+    private Instant commit(S3Request.OfObject request, int number, UncommittedContent content) {
         return writer.commit(
                 content,
                 () -> bucketRetry.call(

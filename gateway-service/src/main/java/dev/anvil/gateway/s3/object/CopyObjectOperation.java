@@ -14,7 +14,7 @@ import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
@@ -104,7 +104,7 @@ final class CopyObjectOperation implements S3OperationProvider {
                 .requested()
                 .with(ObjectLockHeaders.of(context.headers(), request.bucket(), context.received()))
                 .with(OriginalVersionParser.parseSettingTimes(context));
-        UnreadHeaderCheck.require(context.headers());
+        UnsupportedHeaderCheck.require(context.headers());
         ObjectVersion changed = storedReplicas.changeSettings(request, original, attributes);
         return S3Response.ok().xml(xml -> write(xml, changed.modified(), changed.etag(), changed.checksums()));
     }

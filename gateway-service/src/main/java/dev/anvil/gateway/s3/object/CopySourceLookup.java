@@ -3,10 +3,10 @@ package dev.anvil.gateway.s3.object;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.cache.BucketLookup;
-import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.ExpectedBucketOwnerCheck;
-import dev.anvil.gateway.s3.PastBucket;
+import dev.anvil.gateway.s3.PointInTimeBucket;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.header.CopySource;
 import dev.anvil.gateway.s3.header.ReadPreconditions;
@@ -25,9 +25,9 @@ public final class CopySourceLookup {
 
     private final BucketLookup buckets;
     private final ObjectLookup objects;
-    private final AccessCheck access;
+    private final S3RequestAuthorizer access;
 
-    CopySourceLookup(BucketLookup buckets, ObjectLookup objects, AccessCheck access) {
+    CopySourceLookup(BucketLookup buckets, ObjectLookup objects, S3RequestAuthorizer access) {
         this.buckets = buckets;
         this.objects = objects;
         this.access = access;
@@ -41,11 +41,11 @@ public final class CopySourceLookup {
     public Source find(S3Request.OfObject request, @Nullable ByteSelection bytes) {
         S3RequestContext context = request.context();
         CopySource requested = CopySource.of(context.headers());
-        Bucket present = buckets.find(PastBucket.presentName(requested.bucket()))
+        Bucket present = buckets.find(PointInTimeBucket.presentName(requested.bucket()))
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.NO_SUCH_BUCKET)
                         .with("BucketName", requested.bucket().value()));
         Bucket bucket = present;
-        Optional<PastBucket> past = PastBucket.of(requested.bucket());
+        Optional<PointInTimeBucket> past = PointInTimeBucket.of(requested.bucket());
         if (past.isPresent()) {
             access.authorizePast(context, present, requested.key());
             bucket = past.get().viewOf(present);

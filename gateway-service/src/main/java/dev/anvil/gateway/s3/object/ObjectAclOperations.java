@@ -7,14 +7,14 @@ import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclJsonCodec;
 import dev.anvil.gateway.auth.BucketAccessControl;
-import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.acl.AclXml;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.model.VersionId;
@@ -25,14 +25,14 @@ import org.springframework.stereotype.Component;
 @Component
 final class ObjectAclOperations implements S3OperationProvider {
     private final ObjectLookup lookup;
-    private final AccessCheck access;
+    private final S3RequestAuthorizer access;
     private final RequestedAclResolver acls;
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
 
     ObjectAclOperations(
             ObjectLookup lookup,
-            AccessCheck access,
+            S3RequestAuthorizer access,
             RequestedAclResolver acls,
             ObjectCatalogue objects,
             StaleBucketRetry bucketRetry) {
@@ -65,7 +65,7 @@ final class ObjectAclOperations implements S3OperationProvider {
         String document = acl.equals(Acl.privateTo(BucketAccessControl.owner(request.bucket())))
                 ? null
                 : AclJsonCodec.encode(acl);
-        UnreadHeaderCheck.require(request.context().headers());
+        UnsupportedHeaderCheck.require(request.context().headers());
         VersionId updated = bucketRetry.call(request.bucket(), bucket -> objects.putAcl(bucket.id(), found, document));
         return S3Response.ok()
                 .header(ObjectResponseHeaders.VERSION_ID, ObjectResponseHeaders.versionId(request.bucket(), updated));

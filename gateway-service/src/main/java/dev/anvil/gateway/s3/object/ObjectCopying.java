@@ -3,10 +3,10 @@ package dev.anvil.gateway.s3.object;
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.ObjectCopy;
+import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.StoredChecksum;
@@ -15,7 +15,7 @@ import dev.anvil.gateway.content.ContentCopier;
 import dev.anvil.gateway.encryption.DataKey;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.model.AppId;
@@ -58,7 +58,7 @@ public final class ObjectCopying {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
     private final InstantSource clock;
-    private final EarlyPreconditions earlyPreconditions;
+    private final EarlyWritePreconditionCheck earlyPreconditions;
 
     ObjectCopying(
             ContentCopier contents,
@@ -73,7 +73,7 @@ public final class ObjectCopying {
         this.objects = objects;
         this.bucketRetry = bucketRetry;
         this.clock = clock;
-        this.earlyPreconditions = new EarlyPreconditions(objects, bucketRetry);
+        this.earlyPreconditions = new EarlyWritePreconditionCheck(objects, bucketRetry);
     }
 
     /**
@@ -89,7 +89,7 @@ public final class ObjectCopying {
         Optional<NewObjectDataKey> targetKey = keys.forNewObject(headers, target.bucket());
         Encryption sourceEncryption = source.version().attributes().protection().encryption();
         Optional<Checksum.Algorithm> algorithm = requestedChecksum(headers);
-        UnreadHeaderCheck.require(headers);
+        UnsupportedHeaderCheck.require(headers);
         if (canShare(sourceEncryption, targetKey) && hasChecksum(source.version(), algorithm)) {
             return share(source, target).map(committed -> new Copied(committed, Optional.ofNullable(sourceEncryption)));
         }
@@ -148,7 +148,7 @@ public final class ObjectCopying {
         try {
             return Optional.of(bucketRetry.call(
                     target.bucket(),
-                    bucket -> objects.copy(new ObjectCopy(
+                    bucket -> objects.copy(new ObjectCopyCommit(
                             source.bucket().id(),
                             source.requested().key(),
                             versionToCopy(source),
@@ -178,7 +178,7 @@ public final class ObjectCopying {
             throws IOException {
         Set<Checksum.Algorithm> checksums = algorithm.map(Set::of).orElseGet(() -> checksums(sourceVersion));
         earlyPreconditions.require(target.bucket(), target.key(), target.conditions());
-        StoredContent content = contents.copy(
+        UncommittedContent content = contents.copy(
                         sourceVersion,
                         sourceKey.orElse(null),
                         ByteRange.whole(sourceVersion.size()),

@@ -9,23 +9,23 @@ import dev.anvil.catalogue.DeletionResult;
 import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.OriginalVersion;
-import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.BatchObjectKeyAuthorizer;
-import dev.anvil.gateway.s3.FailureTranslation;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.gateway.s3.ServiceFailureToS3ErrorConverter;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.OriginalVersionParser;
 import dev.anvil.gateway.s3.header.VersionParameter;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
-import dev.anvil.gateway.s3.logging.AccessLogs;
+import dev.anvil.gateway.s3.logging.AccessLogCollector;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -40,11 +40,14 @@ import org.springframework.stereotype.Component;
 final class ObjectDeletionOperations implements S3OperationProvider {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
-    private final AccessCheck access;
-    private final AccessLogs logs;
+    private final S3RequestAuthorizer access;
+    private final AccessLogCollector logs;
 
     ObjectDeletionOperations(
-            ObjectCatalogue objects, StaleBucketRetry bucketRetry, AccessCheck access, AccessLogs logs) {
+            ObjectCatalogue objects,
+            StaleBucketRetry bucketRetry,
+            S3RequestAuthorizer access,
+            AccessLogCollector logs) {
         this.objects = objects;
         this.bucketRetry = bucketRetry;
         this.access = access;
@@ -80,7 +83,7 @@ final class ObjectDeletionOperations implements S3OperationProvider {
                 WritePreconditionsParser.ofDelete(context.headers()),
                 ObjectLockOperations.mayBypass(access, context, request.bucket(), request.key()),
                 original);
-        UnreadHeaderCheck.require(context.headers());
+        UnsupportedHeaderCheck.require(context.headers());
         DeletionSucceeded deleted = bucketRetry.call(request.bucket(), bucket -> objects.delete(bucket.id(), deletion));
         return S3Response.noContent()
                 .header(ObjectResponseHeaders.DELETE_MARKER, deleted.deleteMarker() ? "true" : null)
@@ -114,13 +117,13 @@ final class ObjectDeletionOperations implements S3OperationProvider {
                 ObjectLockHeaders.requestsBypass(request.context().headers())
                         ? withGovernanceBypass(keys, allowed)
                         : allowed;
-        UnreadHeaderCheck.require(request.context().headers());
+        UnsupportedHeaderCheck.require(request.context().headers());
         return bucketRetry.call(request.bucket(), bucket -> objects.deleteAll(bucket.id(), deletions));
     }
 
     private void log(S3Request.OfBucket request, DeleteObjectsResult.Outcome outcome) {
         S3ErrorCode error = outcome.result() instanceof DeletionRefused refused
-                ? FailureTranslation.codeOf(refused.refusal())
+                ? ServiceFailureToS3ErrorConverter.codeOf(refused.refusal())
                 : null;
         logs.addDeletion(request, outcome.deletion().key(), outcome.deletion().version(), error);
     }

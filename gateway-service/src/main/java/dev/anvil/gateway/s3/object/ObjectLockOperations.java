@@ -8,15 +8,15 @@ import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.header.VersionParameter;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
@@ -39,10 +39,10 @@ final class ObjectLockOperations implements S3OperationProvider {
     private final ObjectLookup lookup;
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
-    private final AccessCheck access;
+    private final S3RequestAuthorizer access;
 
     ObjectLockOperations(
-            ObjectLookup lookup, ObjectCatalogue objects, StaleBucketRetry bucketRetry, AccessCheck access) {
+            ObjectLookup lookup, ObjectCatalogue objects, StaleBucketRetry bucketRetry, S3RequestAuthorizer access) {
         this.lookup = lookup;
         this.objects = objects;
         this.bucketRetry = bucketRetry;
@@ -62,7 +62,7 @@ final class ObjectLockOperations implements S3OperationProvider {
      * Returns whether the request asks to bypass retention in governance mode, and the caller may do so. Without the
      * permission, the header is ignored.
      */
-    static boolean mayBypass(AccessCheck access, S3RequestContext context, Bucket bucket, ObjectKey key) {
+    static boolean mayBypass(S3RequestAuthorizer access, S3RequestContext context, Bucket bucket, ObjectKey key) {
         return ObjectLockHeaders.requestsBypass(context.headers()) && access.mayBypassGovernance(context, bucket, key);
     }
 
@@ -139,7 +139,7 @@ final class ObjectLockOperations implements S3OperationProvider {
     }
 
     private S3Response change(S3Request.OfObject request, ObjectLockChange change) {
-        UnreadHeaderCheck.require(request.context().headers());
+        UnsupportedHeaderCheck.require(request.context().headers());
         VersionId requested = VersionParameter.of(request.context()).orElse(null);
         VersionId updated = bucketRetry.call(
                 request.bucket(), bucket -> objects.changeObjectLock(bucket.id(), request.key(), requested, change));

@@ -6,8 +6,8 @@ import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.header.VersionParameter;
@@ -25,9 +25,9 @@ import org.springframework.stereotype.Component;
 public final class ObjectLookup {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
-    private final AccessCheck access;
+    private final S3RequestAuthorizer access;
 
-    ObjectLookup(ObjectCatalogue objects, StaleBucketRetry bucketRetry, AccessCheck access) {
+    ObjectLookup(ObjectCatalogue objects, StaleBucketRetry bucketRetry, S3RequestAuthorizer access) {
         this.objects = objects;
         this.bucketRetry = bucketRetry;
         this.access = access;

@@ -7,7 +7,7 @@ import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.OriginalVersion;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.gateway.content.ContentWriter;
@@ -19,7 +19,7 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.archive.ArchiveExtraction;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
@@ -47,7 +47,7 @@ final class PutObjectOperation implements S3OperationProvider {
     private final StaleBucketRetry bucketRetry;
     private final InstantSource clock;
     private final RequestedAclResolver acls;
-    private final EarlyPreconditions earlyPreconditions;
+    private final EarlyWritePreconditionCheck earlyPreconditions;
     private final VersionOrigin.Parser origins;
     private final ArchiveExtraction archives;
 
@@ -66,7 +66,7 @@ final class PutObjectOperation implements S3OperationProvider {
         this.bucketRetry = bucketRetry;
         this.clock = clock;
         this.acls = acls;
-        this.earlyPreconditions = new EarlyPreconditions(objects, bucketRetry);
+        this.earlyPreconditions = new EarlyWritePreconditionCheck(objects, bucketRetry);
         this.origins = origins;
         this.archives = archives;
     }
@@ -91,10 +91,10 @@ final class PutObjectOperation implements S3OperationProvider {
                 .withAcl(acls.ofNewObject(context, request.bucket())));
         Preconditions conditions = WritePreconditionsParser.ofPut(context.headers());
         Set<Algorithm> checksums = UploadHeaders.checksums(context.body());
-        UnreadHeaderCheck.require(context.headers());
+        UnsupportedHeaderCheck.require(context.headers());
         OriginalVersion original = origin.requireNew(attributes);
         earlyPreconditions.require(request.bucket(), request.key(), conditions);
-        StoredContent content = contents.write(context.body().open(checksums), dataKey.orElse(null))
+        UncommittedContent content = contents.write(context.body().open(checksums), dataKey.orElse(null))
                 .toStoredContent(checksums);
         VersionId version = VersionId.create(clock.instant());
         CommittedVersion committed = contents.commit(

@@ -10,8 +10,8 @@ import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.gateway.content.ContentReader;
-import dev.anvil.gateway.s3.AccessCheck;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.header.OriginalVersionParser;
 import dev.anvil.model.BucketId;
@@ -38,10 +38,10 @@ public final class StoredReplicaUpdater implements VersionOrigin.Parser {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
     private final ContentReader reader;
-    private final AccessCheck access;
+    private final S3RequestAuthorizer access;
 
     StoredReplicaUpdater(
-            ObjectCatalogue objects, StaleBucketRetry bucketRetry, ContentReader reader, AccessCheck access) {
+            ObjectCatalogue objects, StaleBucketRetry bucketRetry, ContentReader reader, S3RequestAuthorizer access) {
         this.objects = objects;
         this.bucketRetry = bucketRetry;
         this.reader = reader;

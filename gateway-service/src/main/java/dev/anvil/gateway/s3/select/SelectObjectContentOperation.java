@@ -8,13 +8,13 @@ import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.content.ContentReader;
 import dev.anvil.gateway.encryption.DataKey;
-import dev.anvil.gateway.s3.FailureTranslation;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.gateway.s3.ServiceFailureToS3ErrorConverter;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.object.ObjectLookup;
 import dev.anvil.model.ByteRange;
@@ -46,7 +46,7 @@ final class SelectObjectContentOperation implements S3OperationProvider {
     private final ContentReader contents;
     private final ObjectEncryptionKeyResolver keys;
     private final RequestAdmission requests;
-    private final QueryAdmission queries = new QueryAdmission(maxQueries(), ADMISSION_TIMEOUT);
+    private final SelectQueryLimiter queries = new SelectQueryLimiter(maxQueries(), ADMISSION_TIMEOUT);
 
     SelectObjectContentOperation(
             ObjectLookup lookup, ContentReader contents, ObjectEncryptionKeyResolver keys, RequestAdmission requests) {
@@ -78,19 +78,19 @@ final class SelectObjectContentOperation implements S3OperationProvider {
                 Optional.ofNullable(version.attributes().protection().encryption()),
                 context.headers());
         return response.stream(S3Response.UNKNOWN_LENGTH, out -> {
-            try (QueryAdmission.Place _ = queries.enter(caller.tenant().id());
+            try (SelectQueryLimiter.Place _ = queries.enter(caller.tenant().id());
                     RequestAdmission.Place _ = requests.enterWhenFree(
                             caller.id(),
                             requests.transfer(SlowTransferDetector.Connection.NONE),
                             RequestAdmission.QUERY)) {
-                QueryThread.run(() -> {
+                PlatformThreadQueryRunner.run(() -> {
                     // Not earlier, because a parsed query may need much more memory than its text.
                     Query query = Query.parse(select.expression(), context.received());
                     SelectExecution execution = new SelectExecution(select, query, out);
                     try (InputStream content = open(select, version, key)) {
                         execution.run(content);
                     } catch (ServiceFailure e) {
-                        execution.fail(e, FailureTranslation.translate(e));
+                        execution.fail(e, ServiceFailureToS3ErrorConverter.translate(e));
                     }
                 });
             }

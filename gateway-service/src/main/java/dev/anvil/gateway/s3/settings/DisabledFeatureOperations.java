@@ -7,7 +7,7 @@ import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.UnreadHeaderCheck;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlElement;
@@ -55,7 +55,7 @@ final class DisabledFeatureOperations implements S3OperationProvider {
                         S3ErrorCode.NOT_IMPLEMENTED,
                         operation.apiName() + " can only disable this feature. Enabling it is not implemented.");
             }
-            UnreadHeaderCheck.require(request.context().headers());
+            UnsupportedHeaderCheck.require(request.context().headers());
             return S3Response.ok();
         });
     }
@@ -66,7 +66,7 @@ final class DisabledFeatureOperations implements S3OperationProvider {
     }
 
     private S3Response deleteReplication(S3Request.OfBucket request) {
-        UnreadHeaderCheck.require(request.context().headers());
+        UnsupportedHeaderCheck.require(request.context().headers());
         return S3Response.noContent();
     }
 }

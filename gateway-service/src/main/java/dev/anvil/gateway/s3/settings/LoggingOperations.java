@@ -11,8 +11,8 @@ import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.gateway.s3.logging.BucketLoggingTarget;
 import dev.anvil.gateway.s3.logging.LogDeliveryPermission;
-import dev.anvil.gateway.s3.logging.LoggingRule;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlWriter;
@@ -52,7 +52,7 @@ final class LoggingOperations implements S3OperationProvider {
         if (!Authorizer.isBucketOwner(request.context().caller(), request.bucket())) {
             throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
         }
-        Optional<LoggingRule> rule = LoggingRule.parse(settings.body(request));
+        Optional<BucketLoggingTarget> rule = BucketLoggingTarget.parse(settings.body(request));
         if (rule.isEmpty()) {
             settings.remove(request, BucketSetting.LOGGING);
         } else {
@@ -62,7 +62,7 @@ final class LoggingOperations implements S3OperationProvider {
         return S3Response.ok();
     }
 
-    private void requirePermission(Bucket source, LoggingRule rule) {
+    private void requirePermission(Bucket source, BucketLoggingTarget rule) {
         Bucket target = buckets.findUncached(rule.target())
                 .filter(found -> found.region().equals(source.region()))
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.INVALID_TARGET_BUCKET_FOR_LOGGING));

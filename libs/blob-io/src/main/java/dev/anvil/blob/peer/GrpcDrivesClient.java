@@ -29,7 +29,7 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     private final DriveMethodDescriptors localMethods;
     private final Duration writeTimeout;
     private final Supplier<Optional<CatalogueStamp>> catalogue;
-    private final Map<DriveId, DriveLink> links = new ConcurrentHashMap<>();
+    private final Map<DriveId, DriveConnection> links = new ConcurrentHashMap<>();
 
     /**
      * @param buffers the pool to which readers of these drives return their buffers
@@ -52,13 +52,13 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
 
     @Override
     public boolean isLikelyReachable(DriveId drive) {
-        DriveLink known = links.get(drive);
+        DriveConnection known = links.get(drive);
         return (known == null || known.isLikelyReachable()) && addresses.isUp(drive);
     }
 
     @Override
     public void resetFailures(DriveId drive) {
-        DriveLink known = links.get(drive);
+        DriveConnection known = links.get(drive);
         if (known != null) {
             known.resetFailures();
         }
@@ -84,12 +84,12 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
         link(drive).delete(shards, reason, timeout);
     }
 
-    private DriveLink link(DriveId drive) {
+    private DriveConnection link(DriveId drive) {
         HostPort address = addresses
                 .addressOf(drive)
                 .orElseThrow(() ->
                         new ShardException(ShardFailure.UNREACHABLE, "drive " + drive + " belongs to no known node"));
-        DriveLink known = links.get(drive);
+        DriveConnection known = links.get(drive);
         if (known != null && known.address().equals(address)) {
             return known;
         }
@@ -102,13 +102,13 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
                 old.close();
             }
             DriveMethodDescriptors methods = channels.isLocal(address) ? localMethods : remoteMethods;
-            return new DriveLink(drive, address, channels.openForData(address), methods, catalogue);
+            return new DriveConnection(drive, address, channels.openForData(address), methods, catalogue);
         });
     }
 
     @Override
     public void close() {
-        links.values().forEach(DriveLink::close);
+        links.values().forEach(DriveConnection::close);
         links.clear();
     }
 }

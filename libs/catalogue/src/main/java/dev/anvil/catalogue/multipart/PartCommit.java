@@ -1,9 +1,9 @@
 package dev.anvil.catalogue.multipart;
 
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 
 /** A part to be added to an upload. It replaces a part with the same number. */
-public record PartCommit(UploadRef upload, int number, StoredContent content) {
+public record PartCommit(UploadRef upload, int number, UncommittedContent content) {
     public PartCommit {
         if (number < 1 || number > UploadCatalogue.MAX_PARTS) {
             throw new IllegalArgumentException(

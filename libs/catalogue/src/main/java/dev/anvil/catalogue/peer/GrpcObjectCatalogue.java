@@ -8,7 +8,7 @@ import dev.anvil.catalogue.DeletionResult;
 import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.ObjectCopy;
+import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.ObjectVersion;
@@ -119,7 +119,7 @@ public final class GrpcObjectCatalogue implements ObjectCatalogue {
     }
 
     @Override
-    public CommittedVersion copy(ObjectCopy copy) {
+    public CommittedVersion copy(ObjectCopyCommit copy) {
         CopyObjectRequest request = ObjectProtoConverter.message(copy);
         return ObjectProtoConverter.committed(CatalogueCallExecutor.callWithRetries(() -> stub.copyObject(request)));
     }

@@ -10,13 +10,13 @@ import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionResult;
 import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.ObjectCopy;
+import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.OriginalVersion;
 import dev.anvil.catalogue.ResolvedVersion;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.VersionFingerprint;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.metadata.v1.CommitObjectRequest;
@@ -41,7 +41,7 @@ public final class ObjectProtoConverter {
     private ObjectProtoConverter() {}
 
     static CommitObjectRequest message(ObjectCommit commit) {
-        StoredContent content = commit.content();
+        UncommittedContent content = commit.content();
         var message = CommitObjectRequest.newBuilder()
                 .setBucketId(IdBytesConverter.of(commit.bucket()))
                 .setKey(commit.key().value())
@@ -79,7 +79,7 @@ public final class ObjectProtoConverter {
                 IdBytesConverter.bucket(message.getBucketId()),
                 new ObjectKey(message.getKey()),
                 new VersionId(message.getVersionId()),
-                new StoredContent(
+                new UncommittedContent(
                         message.getSize(),
                         new ETag(message.getEtag()),
                         ChecksumProtoConverter.checksums(message.getChecksumsList()),
@@ -239,7 +239,7 @@ public final class ObjectProtoConverter {
         };
     }
 
-    static CopyObjectRequest message(ObjectCopy copy) {
+    static CopyObjectRequest message(ObjectCopyCommit copy) {
         var message = CopyObjectRequest.newBuilder()
                 .setSourceBucketId(IdBytesConverter.of(copy.sourceBucket()))
                 .setSourceKey(copy.sourceKey().value())
@@ -257,10 +257,10 @@ public final class ObjectProtoConverter {
         return message.build();
     }
 
-    public static ObjectCopy copy(CopyObjectRequest message) {
+    public static ObjectCopyCommit copy(CopyObjectRequest message) {
         ObjectAttributes attributes =
                 message.hasAttributes() ? AttributeProtoConverter.attributes(message.getAttributes()) : null;
-        return new ObjectCopy(
+        return new ObjectCopyCommit(
                 IdBytesConverter.bucketToRead(message.getSourceBucketId()),
                 new ObjectKey(message.getSourceKey()),
                 message.hasSourceVersionId() ? new VersionId(message.getSourceVersionId()) : null,

@@ -3,7 +3,7 @@ package dev.anvil.catalogue.peer;
 import static dev.anvil.catalogue.peer.AttributeProtoConverter.ifPresent;
 
 import com.google.protobuf.ByteString;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.listing.CommonPrefix;
 import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.catalogue.listing.UploadEntry;
@@ -93,7 +93,7 @@ public final class UploadProtoConverter {
 
     static CommitPartRequest message(PartCommit commit) {
         UploadRef upload = commit.upload();
-        StoredContent content = commit.content();
+        UncommittedContent content = commit.content();
         var message = CommitPartRequest.newBuilder()
                 .setBucketId(IdBytesConverter.of(upload.bucket()))
                 .setKey(upload.key().value())
@@ -110,7 +110,7 @@ public final class UploadProtoConverter {
         return new PartCommit(
                 reference(message.getBucketId(), message.getKey(), message.getUploadId()),
                 message.getPartNumber(),
-                new StoredContent(
+                new UncommittedContent(
                         message.getSize(),
                         new ETag(message.getEtag()),
                         ChecksumProtoConverter.checksums(message.getChecksumsList()),

@@ -9,7 +9,7 @@ import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.Preconditions;
-import dev.anvil.catalogue.StoredContent;
+import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.catalogue.attribute.StoredChecksum;
@@ -156,7 +156,7 @@ final class GrpcObjectCatalogueTest {
                 BucketId.create(),
                 new ObjectKey("a/kéy"),
                 VersionId.create(NOW),
-                new StoredContent(
+                new UncommittedContent(
                         5_000_000, new ETag("0".repeat(32)), List.of(StoredChecksum.ofFullObject(checksum)), blob),
                 ObjectAttributes.of(
                                 Map.of(

@@ -19,8 +19,8 @@ public record Branch(
         return new Branch(
                 message.getName(),
                 message.getBaseBucket(),
-                ProtoTimes.instant(message.getBaseTime()),
-                ProtoTimes.instantIf(message.hasExpires(), message.getExpires()),
-                ProtoTimes.instantIf(message.hasLastMerged(), message.getLastMerged()));
+                TimeProtoConverter.instant(message.getBaseTime()),
+                TimeProtoConverter.instantIf(message.hasExpires(), message.getExpires()),
+                TimeProtoConverter.instantIf(message.hasLastMerged(), message.getLastMerged()));
     }
 }

@@ -77,7 +77,7 @@ public record BucketChangeInfo(
                     case CONFLICT -> State.CONFLICT;
                 },
                 message.getPrefix(),
-                ProtoTimes.instant(message.getStarted()),
+                TimeProtoConverter.instant(message.getStarted()),
                 message.getAdded(),
                 message.getReplaced(),
                 message.getDeleted(),

@@ -48,10 +48,10 @@ public record BucketHistory(
     static BucketHistory of(History message) {
         var deletion = message.getMassDeletion();
         return new BucketHistory(
-                ProtoTimes.duration(message.getRetention()),
+                TimeProtoConverter.duration(message.getRetention()),
                 message.getDefaultRetention(),
-                ProtoTimes.instant(message.getEarliest()),
-                ProtoTimes.instant(message.getNow()),
+                TimeProtoConverter.instant(message.getEarliest()),
+                TimeProtoConverter.instant(message.getNow()),
                 message.getHistoryBytes(),
                 message.getSnapshotBytes(),
                 message.getSchedulesList().stream().map(SnapshotSchedule::of).toList(),
@@ -59,7 +59,9 @@ public record BucketHistory(
                 message.getChangesList().stream().map(BucketChangeInfo::of).toList(),
                 message.hasMassDeletion()
                         ? new MassDeletion(
-                                deletion.getUndoAt(), ProtoTimes.instant(deletion.getStarted()), deletion.getObjects())
+                                deletion.getUndoAt(),
+                                TimeProtoConverter.instant(deletion.getStarted()),
+                                deletion.getObjects())
                         : null);
     }
 }

@@ -25,7 +25,7 @@ public record CreatedBranch(Branch branch, @Nullable Credentials credentials) {
                                 keys.getAccessKeyId(),
                                 keys.getSecretAccessKey(),
                                 keys.getSessionToken(),
-                                ProtoTimes.instant(keys.getExpires()))
+                                TimeProtoConverter.instant(keys.getExpires()))
                         : null);
     }
 }

@@ -6,6 +6,8 @@ import java.time.Instant;
 public record DeletedBucketInfo(String name, Instant deleted, Instant expires) {
     static DeletedBucketInfo of(dev.anvil.api.v1.DeletedBucket message) {
         return new DeletedBucketInfo(
-                message.getName(), ProtoTimes.instant(message.getDeleted()), ProtoTimes.instant(message.getExpires()));
+                message.getName(),
+                TimeProtoConverter.instant(message.getDeleted()),
+                TimeProtoConverter.instant(message.getExpires()));
     }
 }

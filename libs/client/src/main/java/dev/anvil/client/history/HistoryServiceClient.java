@@ -45,7 +45,7 @@ public final class HistoryServiceClient {
 
     /** A retention of zero switches the history off. */
     public BucketHistory setRetention(String bucket, Duration retention) {
-        return put(bucket, PutHistorySettingsRequest.newBuilder().setRetention(ProtoTimes.message(retention)));
+        return put(bucket, PutHistorySettingsRequest.newBuilder().setRetention(TimeProtoConverter.message(retention)));
     }
 
     public BucketHistory useDefaultRetention(String bucket) {
@@ -69,12 +69,12 @@ public final class HistoryServiceClient {
     }
 
     /** Puts objects back to their state at a point in time. Objects that did not exist then are deleted. */
-    public PlannedChange restore(ObjectSelection objects, String at) {
+    public PendingBucketChange restore(ObjectSelection objects, String at) {
         return restoreInto(objects, at, objects.bucket());
     }
 
     /** Restores into another bucket, which must have no objects with the prefix. */
-    public PlannedChange restoreInto(ObjectSelection objects, String at, String target) {
+    public PendingBucketChange restoreInto(ObjectSelection objects, String at, String target) {
         RestoreRequest request = RestoreRequest.newBuilder()
                 .setBucket(objects.bucket())
                 .setPrefix(objects.prefix())
@@ -82,7 +82,7 @@ public final class HistoryServiceClient {
                 .setAt(at)
                 .setTargetBucket(target.equals(objects.bucket()) ? "" : target)
                 .build();
-        return new PlannedChange(
+        return new PendingBucketChange(
                 options -> withDeadline()
                         .restore(request.toBuilder().setOptions(options).build()),
                 id -> change(target, id));
@@ -93,27 +93,27 @@ public final class HistoryServiceClient {
      *
      * @param deletedAfter a point in time, or empty for all objects that are still kept
      */
-    public PlannedChange undelete(ObjectSelection objects, String deletedAfter) {
+    public PendingBucketChange undelete(ObjectSelection objects, String deletedAfter) {
         UndeleteRequest request = UndeleteRequest.newBuilder()
                 .setBucket(objects.bucket())
                 .setPrefix(objects.prefix())
                 .setSingleKey(objects.singleKey())
                 .setDeletedAfter(deletedAfter)
                 .build();
-        return new PlannedChange(
+        return new PendingBucketChange(
                 options -> withDeadline()
                         .undelete(request.toBuilder().setOptions(options).build()),
                 id -> change(objects.bucket(), id));
     }
 
     /** With {@code overwrite} the objects of the branch resolve conflicts, which otherwise stop the merge. */
-    public PlannedChange merge(Branch branch, boolean overwrite) {
+    public PendingBucketChange merge(Branch branch, boolean overwrite) {
         MergeRequest request = MergeRequest.newBuilder()
                 .setBucket(branch.name())
                 .setTargetBucket(branch.baseBucket())
                 .setOverwrite(overwrite)
                 .build();
-        return new PlannedChange(
+        return new PendingBucketChange(
                 options -> withDeadline()
                         .merge(request.toBuilder().setOptions(options).build()),
                 id -> change(branch.baseBucket(), id));
@@ -154,7 +154,7 @@ public final class HistoryServiceClient {
     public Snapshot createSnapshot(String bucket, String name, @Nullable Instant lockedUntil) {
         var request = CreateSnapshotRequest.newBuilder().setBucket(bucket).setName(name);
         if (lockedUntil != null) {
-            request.setLockedUntil(ProtoTimes.message(lockedUntil));
+            request.setLockedUntil(TimeProtoConverter.message(lockedUntil));
         }
         return Snapshot.of(withDeadline().createSnapshot(request.build()));
     }
@@ -165,7 +165,7 @@ public final class HistoryServiceClient {
                 .lockSnapshot(LockSnapshotRequest.newBuilder()
                         .setBucket(bucket)
                         .setName(name)
-                        .setLockedUntil(ProtoTimes.message(until))
+                        .setLockedUntil(TimeProtoConverter.message(until))
                         .build()));
     }
 
@@ -195,7 +195,7 @@ public final class HistoryServiceClient {
                 .setAt(options.at())
                 .setCredentials(options.credentials());
         if (options.expiresAfter() != null) {
-            request.setExpiresAfter(ProtoTimes.message(options.expiresAfter()));
+            request.setExpiresAfter(TimeProtoConverter.message(options.expiresAfter()));
         }
         options.quotaBytes().ifPresent(request::setQuotaBytes);
         return CreatedBranch.of(withDeadline().createBranch(request.build()));

@@ -23,9 +23,9 @@ public record Snapshot(
     static Snapshot of(dev.anvil.api.v1.Snapshot message) {
         return new Snapshot(
                 message.getName(),
-                ProtoTimes.instant(message.getCreated()),
-                ProtoTimes.instantIf(message.hasLockedUntil(), message.getLockedUntil()),
-                ProtoTimes.instantIf(message.hasExpires(), message.getExpires()),
+                TimeProtoConverter.instant(message.getCreated()),
+                TimeProtoConverter.instantIf(message.hasLockedUntil(), message.getLockedUntil()),
+                TimeProtoConverter.instantIf(message.hasExpires(), message.getExpires()),
                 message.getBucketName());
     }
 }

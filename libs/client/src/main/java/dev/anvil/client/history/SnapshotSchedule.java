@@ -41,13 +41,13 @@ public record SnapshotSchedule(Duration every, Duration keep, boolean locked) {
         String interval = parts.group(1);
         Duration every = (interval == null
                         ? Optional.ofNullable(INTERVALS.get(parts.group(2)))
-                        : DurationText.parse(interval).or(() -> DurationText.parse("1 " + interval)))
+                        : HumanDurationFormat.parse(interval).or(() -> HumanDurationFormat.parse("1 " + interval)))
                 .filter(Duration::isPositive)
                 .orElseThrow(() -> invalid(text));
-        Duration keep = DurationText.parse(parts.group(3)).orElseThrow(() -> invalid(text));
+        Duration keep = HumanDurationFormat.parse(parts.group(3)).orElseThrow(() -> invalid(text));
         if (keep.compareTo(every) < 0) {
             throw new IllegalArgumentException("with '" + text + "' each snapshot would be deleted before the next one"
-                    + " exists: keep them for at least " + DurationText.format(every));
+                    + " exists: keep them for at least " + HumanDurationFormat.format(every));
         }
         return new SnapshotSchedule(every, keep, parts.group(4) != null);
     }
@@ -69,19 +69,21 @@ public record SnapshotSchedule(Duration every, Duration keep, boolean locked) {
                 .filter(entry -> entry.getValue().equals(every))
                 .map(Map.Entry::getKey)
                 .findFirst()
-                .orElseGet(() -> "every " + DurationText.format(every));
-        return interval + " for " + DurationText.format(keep) + (locked ? " locked" : "");
+                .orElseGet(() -> "every " + HumanDurationFormat.format(every));
+        return interval + " for " + HumanDurationFormat.format(keep) + (locked ? " locked" : "");
     }
 
     static SnapshotSchedule of(dev.anvil.api.v1.SnapshotSchedule message) {
         return new SnapshotSchedule(
-                ProtoTimes.duration(message.getEvery()), ProtoTimes.duration(message.getKeep()), message.getLocked());
+                TimeProtoConverter.duration(message.getEvery()),
+                TimeProtoConverter.duration(message.getKeep()),
+                message.getLocked());
     }
 
     dev.anvil.api.v1.SnapshotSchedule message() {
         return dev.anvil.api.v1.SnapshotSchedule.newBuilder()
-                .setEvery(ProtoTimes.message(every))
-                .setKeep(ProtoTimes.message(keep))
+                .setEvery(TimeProtoConverter.message(every))
+                .setKeep(TimeProtoConverter.message(keep))
                 .setLocked(locked)
                 .build();
     }

@@ -85,7 +85,7 @@ public final class StsClient implements AutoCloseable {
         SignInHttpClient.Response response = web.post(gateway, form);
         XmlResponseElement document = parse(response.body());
         if (response.status() != 200) {
-            throw new SignInRefusal(
+            throw new SignInRefusedException(
                     document.find("Code").text(), document.find("Message").text());
         }
         return document;

@@ -78,8 +78,8 @@ public final class Host implements AutoCloseable {
     /** Starts to listen on all addresses. Fails if one of them is not available. */
     public Host start() throws IOException {
         List<InetSocketAddress> sockets = new ArrayList<>();
-        for (Multiaddr address : WildcardAddresses.toBind(settings.listen())) {
-            sockets.add(transport.listen(WildcardAddresses.socket(address).orElseThrow()));
+        for (Multiaddr address : DialableAddressResolver.toBind(settings.listen())) {
+            sockets.add(transport.listen(DialableAddressResolver.socket(address).orElseThrow()));
         }
         bound = List.copyOf(sockets);
         log.info("{} listens on {}", peerId(), addresses());
@@ -105,7 +105,10 @@ public final class Host implements AutoCloseable {
 
     /** Returns the addresses that this host listens on, with the actual ports and without wildcards. */
     public List<Multiaddr> listenAddresses() {
-        return bound.stream().flatMap(WildcardAddresses::dialable).distinct().toList();
+        return bound.stream()
+                .flatMap(DialableAddressResolver::dialable)
+                .distinct()
+                .toList();
     }
 
     /** Registers a handler for streams that peers open with this protocol. */

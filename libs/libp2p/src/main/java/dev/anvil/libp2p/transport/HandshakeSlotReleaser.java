@@ -6,11 +6,11 @@ import java.net.InetAddress;
 
 /** Releases the handshake slot when the handshake succeeds or fails. */
 final class HandshakeSlotReleaser extends ChannelInboundHandlerAdapter {
-    private final ConnectionSlots slots;
+    private final InboundConnectionLimiter slots;
     private final InetAddress address;
     private boolean released;
 
-    HandshakeSlotReleaser(ConnectionSlots slots, InetAddress address) {
+    HandshakeSlotReleaser(InboundConnectionLimiter slots, InetAddress address) {
         this.address = address;
         this.slots = slots;
     }

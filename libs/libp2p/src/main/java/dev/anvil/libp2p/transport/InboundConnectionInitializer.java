@@ -14,10 +14,10 @@ import org.slf4j.LoggerFactory;
 final class InboundConnectionInitializer extends ChannelInitializer<QuicChannel> {
     private static final Logger log = LoggerFactory.getLogger(InboundConnectionInitializer.class);
 
-    private final ConnectionSlots slots;
+    private final InboundConnectionLimiter slots;
     private final Supplier<ConnectionLifecycleHandler> lifecycle;
 
-    InboundConnectionInitializer(ConnectionSlots slots, Supplier<ConnectionLifecycleHandler> lifecycle) {
+    InboundConnectionInitializer(InboundConnectionLimiter slots, Supplier<ConnectionLifecycleHandler> lifecycle) {
         this.slots = slots;
         this.lifecycle = lifecycle;
     }

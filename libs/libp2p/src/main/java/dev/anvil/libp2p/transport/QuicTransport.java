@@ -44,7 +44,7 @@ public final class QuicTransport implements AutoCloseable {
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
             EVENT_LOOPS, new DefaultThreadFactory("libp2p-io", true), NioIoHandler.newFactory());
     private final ExecutorService handshakes = Executors.newVirtualThreadPerTaskExecutor();
-    private final ConnectionSlots slots;
+    private final InboundConnectionLimiter slots;
     private final QuicRetryTokens tokens;
     private final InboundStreamInitializer streams;
     private final Queue<Channel> listening = new ConcurrentLinkedQueue<>();
@@ -54,7 +54,7 @@ public final class QuicTransport implements AutoCloseable {
         this.tls = tls;
         this.limits = limits;
         this.events = events;
-        this.slots = new ConnectionSlots(limits);
+        this.slots = new InboundConnectionLimiter(limits);
         this.tokens = new QuicRetryTokens(tls.clock());
         this.streams = new InboundStreamInitializer(protocols, limits.negotiationTimeout());
     }

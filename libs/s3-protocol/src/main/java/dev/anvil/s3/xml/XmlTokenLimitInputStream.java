@@ -1,6 +1,6 @@
 package dev.anvil.s3.xml;
 
-import dev.anvil.s3.http.TimeSlice;
+import dev.anvil.s3.http.CpuTimeSlicer;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +13,7 @@ final class XmlTokenLimitInputStream extends FilterInputStream {
     /** The text of an element is split into several tokens, so no legitimate token comes close. */
     private static final int MAX_BYTES = 64 * 1024;
 
-    private final TimeSlice slice = new TimeSlice();
+    private final CpuTimeSlicer slice = new CpuTimeSlicer();
     private int bytes;
 
     XmlTokenLimitInputStream(InputStream document) {

@@ -76,7 +76,7 @@ public final class ServiceChannelFactory {
         return localServer
                 .<ManagedChannel>map(server -> new InProcessChannel(
                         inProcess(server).executor(callbacks).build(), server.methods(), interceptors()))
-                .orElseGet(() -> QuickReconnect.watch(
+                .orElseGet(() -> ReconnectBackoffLimiter.watch(
                         overNetwork(addresses).executor(callbacks).build()));
     }
 
@@ -85,7 +85,7 @@ public final class ServiceChannelFactory {
         return local.find(address)
                 .<ManagedChannel>map(
                         server -> inProcess(server).directExecutor().build())
-                .orElseGet(() -> QuickReconnect.watch(overNetwork(List.of(address))
+                .orElseGet(() -> ReconnectBackoffLimiter.watch(overNetwork(List.of(address))
                         .flowControlWindow(DATA_FLOW_WINDOW_BYTES)
                         .directExecutor()
                         .build()));

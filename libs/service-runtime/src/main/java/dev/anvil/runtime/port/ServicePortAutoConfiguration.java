@@ -40,9 +40,9 @@ class ServicePortAutoConfiguration {
 
     /** The name of the account distinguishes the services of one process. */
     @Bean
-    UnverifiedConnections unverifiedConnections(MemoryBudget memory, Environment environment) {
+    UnverifiedConnectionLimiter unverifiedConnections(MemoryBudget memory, Environment environment) {
         String service = environment.getProperty("spring.application.name", "service");
-        return new UnverifiedConnections(
+        return new UnverifiedConnectionLimiter(
                 memory.openShare(service + "-unverified-connections", MemoryArea.HEAP, UNVERIFIED_CONNECTIONS_PERCENT));
     }
 
@@ -51,7 +51,7 @@ class ServicePortAutoConfiguration {
             GrpcServerProperties properties,
             SslBundles bundles,
             ServiceCredential credential,
-            UnverifiedConnections unverified,
+            UnverifiedConnectionLimiter unverified,
             GrpcServiceDiscoverer services,
             GrpcServiceConfigurer configurer,
             GrpcServerExecutorProvider executor,

@@ -10,10 +10,10 @@ import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.grpc.server.NettyGrpcServerFactory;
 import org.springframework.grpc.server.ServerBuilderCustomizer;
 
-/** Creates Spring's native gRPC server with a {@link CredentialFrameListener} for each connection. */
+/** Creates Spring's native gRPC server with a {@link CredentialCheckingFrameListener} for each connection. */
 final class ServicePortServerFactory extends NettyGrpcServerFactory {
     private final ServiceCredential credential;
-    private final UnverifiedConnections unverified;
+    private final UnverifiedConnectionLimiter unverified;
 
     /** @param tls null for connections without TLS */
     ServicePortServerFactory(
@@ -21,7 +21,7 @@ final class ServicePortServerFactory extends NettyGrpcServerFactory {
             List<ServerBuilderCustomizer<NettyServerBuilder>> customizers,
             @Nullable SslManagerBundle tls,
             ServiceCredential credential,
-            UnverifiedConnections unverified) {
+            UnverifiedConnectionLimiter unverified) {
         super(
                 address,
                 customizers,
@@ -35,6 +35,6 @@ final class ServicePortServerFactory extends NettyGrpcServerFactory {
 
     @Override
     protected ServerCredentials credentials() {
-        return VerifyingNegotiator.addTo(super.credentials(), credential, unverified);
+        return CredentialCheckingNegotiator.addTo(super.credentials(), credential, unverified);
     }
 }

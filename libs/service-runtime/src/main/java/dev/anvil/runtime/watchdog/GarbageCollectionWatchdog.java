@@ -54,7 +54,7 @@ public final class GarbageCollectionWatchdog {
     }
 
     private void run() {
-        CollectionOverhead overhead = new CollectionOverhead(System.nanoTime(), millis(full), millis(others));
+        GcOverheadDetector overhead = new GcOverheadDetector(System.nanoTime(), millis(full), millis(others));
         try {
             do {
                 Thread.sleep(INTERVAL_MILLIS);

@@ -56,7 +56,7 @@ class ServicePortTest {
                 List.of(builder -> builder.addStreamTracerFactory(new CallCounter())),
                 null,
                 credential,
-                new UnverifiedConnections(memory));
+                new UnverifiedConnectionLimiter(memory));
         factory.addService(new Healthy().bindService());
         server = factory.createServer().start();
     }

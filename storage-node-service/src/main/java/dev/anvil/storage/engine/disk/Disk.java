@@ -41,5 +41,5 @@ public interface Disk {
     int driveCount();
 
     /** The same object for all drives on this file system. */
-    SharedSpace space();
+    SharedFileSystemSpace space();
 }

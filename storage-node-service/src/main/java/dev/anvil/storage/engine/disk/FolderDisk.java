@@ -22,8 +22,8 @@ public final class FolderDisk implements Disk {
     private final Path folder;
     private final boolean directIo;
     private final int driveCount;
-    private final SharedSpace space;
-    private final StagingBuffers staging = new StagingBuffers();
+    private final SharedFileSystemSpace space;
+    private final DirectWriteBufferPool staging = new DirectWriteBufferPool();
     private volatile @Nullable FileStore fileStore;
 
     /**
@@ -31,7 +31,7 @@ public final class FolderDisk implements Disk {
      * @param driveCount how many drives are on this file system; each counts an equal part of its space
      * @param space the same object for all of them
      */
-    public FolderDisk(Path folder, boolean directIo, int driveCount, SharedSpace space) {
+    public FolderDisk(Path folder, boolean directIo, int driveCount, SharedFileSystemSpace space) {
         this.folder = folder;
         this.directIo = directIo;
         this.driveCount = driveCount;
@@ -173,7 +173,7 @@ public final class FolderDisk implements Disk {
     }
 
     @Override
-    public SharedSpace space() {
+    public SharedFileSystemSpace space() {
         return space;
     }
 

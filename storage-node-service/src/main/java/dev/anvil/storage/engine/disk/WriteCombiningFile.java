@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class WriteCombiningFile implements DiskFile {
     private final ChannelFile file;
     private final DirectWriter direct;
-    private final StagingBuffers staging;
+    private final DirectWriteBufferPool staging;
     private final long preallocatedUpTo;
 
     /**
@@ -45,7 +45,7 @@ final class WriteCombiningFile implements DiskFile {
     private boolean released;
 
     /** @param file closes the direct channel too when it is complete */
-    WriteCombiningFile(ChannelFile file, DirectWriter direct, StagingBuffers staging) throws IOException {
+    WriteCombiningFile(ChannelFile file, DirectWriter direct, DirectWriteBufferPool staging) throws IOException {
         this.file = file;
         this.direct = direct;
         this.staging = staging;

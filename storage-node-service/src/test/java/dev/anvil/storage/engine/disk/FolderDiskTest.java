@@ -40,7 +40,7 @@ class FolderDiskTest {
         byte[] earlier = new byte[bytesOfEarlier];
         random.nextBytes(earlier);
         Files.write(folder.resolve("file"), earlier);
-        try (DiskFile file = new FolderDisk(folder, pastTheCache, 1, new SharedSpace()).reopen("file")) {
+        try (DiskFile file = new FolderDisk(folder, pastTheCache, 1, new SharedFileSystemSpace()).reopen("file")) {
             while (end < expected.length - (3 << 20)) {
                 if (random.nextInt(8) == 0) {
                     file.prepare(end, ByteBuffer.allocateDirect(random.nextInt(1 << 20)));
@@ -75,7 +75,8 @@ class FolderDiskTest {
         byte[] content = new byte[2_500_007];
         new SplittableRandom(5).nextBytes(content);
         Files.write(folder.resolve("file"), content);
-        try (ReadableFile stored = new FolderDisk(folder, pastTheCache, 1, new SharedSpace()).openUncached("file")) {
+        try (ReadableFile stored =
+                new FolderDisk(folder, pastTheCache, 1, new SharedFileSystemSpace()).openUncached("file")) {
             for (int from : new int[] {0, 1, 4_096, 1_048_575, 2_499_000, content.length - 1, content.length}) {
                 ByteBuffer read = ByteBuffer.allocate(1_100_000);
                 stored.read(from, read);
@@ -88,7 +89,7 @@ class FolderDiskTest {
     /** Otherwise each of the small writes that follow would wait until the drive has read its page. */
     @Test
     void overwritesWithoutReadingFirst() throws Exception {
-        FolderDisk disk = new FolderDisk(folder, true, 1, new SharedSpace());
+        FolderDisk disk = new FolderDisk(folder, true, 1, new SharedFileSystemSpace());
         try (DiskFile file = disk.create("spare")) {
             file.write(0, ByteBuffer.allocateDirect(4 << 20));
             file.sync();
@@ -113,7 +114,7 @@ class FolderDiskTest {
 
     @Test
     void allocatedFileHasItsSpaceBeforeItIsWritten() throws Exception {
-        FolderDisk disk = new FolderDisk(folder, true, 1, new SharedSpace());
+        FolderDisk disk = new FolderDisk(folder, true, 1, new SharedFileSystemSpace());
         assumeTrue(disk.allocate("allocated", 4 << 20), "the file system cannot allocate space");
         assertThat(numberFrom("stat --format %b '" + folder.resolve("allocated") + "'"))
                 .as("blocks of 512 bytes")
@@ -123,7 +124,7 @@ class FolderDiskTest {
     /** The caller then uses a file that grows. */
     @Test
     void fileThatIsLargerThanTheFileSystemIsNotCreated() throws Exception {
-        FolderDisk disk = new FolderDisk(folder, true, 1, new SharedSpace());
+        FolderDisk disk = new FolderDisk(folder, true, 1, new SharedFileSystemSpace());
         assertThat(disk.allocate("allocated", 1L << 60)).isFalse();
         assertThat(disk.list()).isEmpty();
     }
@@ -160,7 +161,7 @@ class FolderDiskTest {
     void largeWritesBypassThePageCache() throws Exception {
         Path file = folder.resolve("file");
         Files.createFile(file);
-        try (DirectWriter direct = DirectWriter.open(file, new StagingBuffers())) {
+        try (DirectWriter direct = DirectWriter.open(file, new DirectWriteBufferPool())) {
             assumeTrue(direct != null, "the file system of " + folder + " has no writes past the page cache");
         }
         assertThat(cachedAfterWriting(true)).isLessThan(1 << 20);
@@ -170,7 +171,7 @@ class FolderDiskTest {
     /** Otherwise each of the small writes that follow would wait until the drive has read its page. */
     @Test
     void preallocatedPagesStayInThePageCache() throws Exception {
-        try (DiskFile file = new FolderDisk(folder, true, 1, new SharedSpace()).create("prepared")) {
+        try (DiskFile file = new FolderDisk(folder, true, 1, new SharedFileSystemSpace()).create("prepared")) {
             file.prepare(100, ByteBuffer.allocate(4 << 20));
             file.sync();
         }
@@ -179,7 +180,7 @@ class FolderDiskTest {
 
     private long cachedAfterWriting(boolean pastTheCache) throws Exception {
         String name = "cached-" + pastTheCache;
-        try (DiskFile file = new FolderDisk(folder, pastTheCache, 1, new SharedSpace()).create(name)) {
+        try (DiskFile file = new FolderDisk(folder, pastTheCache, 1, new SharedFileSystemSpace()).create(name)) {
             file.write(0, ByteBuffer.allocate(100));
             for (int i = 0; i < 32; i++) {
                 file.write(100 + i * (256L << 10), ByteBuffer.allocate(256 << 10));

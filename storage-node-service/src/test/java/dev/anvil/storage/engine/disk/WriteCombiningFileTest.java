@@ -141,12 +141,13 @@ class WriteCombiningFileTest {
     /** Data that is written in the background has no waiting writer, so its loss must be reported by the next sync. */
     @Test
     void syncFailsAfterALostBackgroundWrite() throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(StagingBuffers.BYTES + 1);
+        ByteBuffer bytes = ByteBuffer.allocate(DirectWriteBufferPool.BYTES + 1);
         direct.close();
         file.write(0, bytes);
         assertThatThrownBy(file::sync).isInstanceOf(IOException.class);
         assertThatThrownBy(file::sync).isInstanceOf(IOException.class).hasMessageContaining("lost");
-        assertThatThrownBy(() -> file.write(StagingBuffers.BYTES + 1, ByteBuffer.allocate(StagingBuffers.BYTES)))
+        assertThatThrownBy(() ->
+                        file.write(DirectWriteBufferPool.BYTES + 1, ByteBuffer.allocate(DirectWriteBufferPool.BYTES)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("lost");
         file.close();
@@ -156,7 +157,7 @@ class WriteCombiningFileTest {
     @Test
     void syncFailsAfterAnOutOfMemoryError() throws IOException {
         staging.max = staging.taken;
-        assertThatThrownBy(() -> file.write(0, ByteBuffer.allocate(StagingBuffers.BYTES + 1)))
+        assertThatThrownBy(() -> file.write(0, ByteBuffer.allocate(DirectWriteBufferPool.BYTES + 1)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no memory");
         staging.max = Integer.MAX_VALUE;
@@ -174,7 +175,7 @@ class WriteCombiningFileTest {
         file.close();
     }
 
-    private static final class ScarceStaging extends StagingBuffers {
+    private static final class ScarceStaging extends DirectWriteBufferPool {
         private int taken;
         private int max = Integer.MAX_VALUE;
 

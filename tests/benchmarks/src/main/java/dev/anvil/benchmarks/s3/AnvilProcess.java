@@ -12,7 +12,7 @@ import java.util.OptionalDouble;
 /** An instance of Anvil, which was running before or is started for the comparison. */
 final class AnvilProcess implements StoreProcess {
     private final Path folder;
-    private final BenchS3.Target target;
+    private final S3BenchmarkCommand.Target target;
     private final OptionalDouble secondsUntilReady;
     /** The command {@code anvil}, or empty if the instance was running before. */
     private final String command;
@@ -22,9 +22,9 @@ final class AnvilProcess implements StoreProcess {
         this.secondsUntilReady = secondsUntilReady;
         this.command = command;
         Map<String, String> variables = InstanceEnvFileReader.of(folder);
-        this.target = new BenchS3.Target(
+        this.target = new S3BenchmarkCommand.Target(
                 URI.create(variables.getOrDefault("ANVIL_S3_ENDPOINT", "")),
-                BenchCompareStores.BUCKET,
+                CompareStoresCommand.BUCKET,
                 variables.getOrDefault("AWS_ACCESS_KEY_ID", ""),
                 variables.getOrDefault("AWS_SECRET_ACCESS_KEY", ""),
                 "",
@@ -79,7 +79,7 @@ final class AnvilProcess implements StoreProcess {
     }
 
     @Override
-    public BenchS3.Target target() {
+    public S3BenchmarkCommand.Target target() {
         return target;
     }
 

@@ -26,7 +26,7 @@ final class HttpConnection implements Closeable {
 
     private final Socket socket;
     private final OutputStream out;
-    private final AnswerReader reader;
+    private final HttpResponseReader reader;
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private boolean used;
 
@@ -34,7 +34,7 @@ final class HttpConnection implements Closeable {
         this.socket = socket;
         this.out = socket.getOutputStream();
         InputStream in = socket.getInputStream();
-        this.reader = new AnswerReader(in, BUFFER_BYTES);
+        this.reader = new HttpResponseReader(in, BUFFER_BYTES);
     }
 
     static HttpConnection open(URI endpoint) throws IOException {

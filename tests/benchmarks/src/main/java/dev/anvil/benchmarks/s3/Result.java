@@ -41,7 +41,7 @@ record Result(
         return micros.getValueAtPercentile(percentile) / 1e3;
     }
 
-    static String json(BenchS3.Target target, BenchS3.Load load, List<Result> results) {
+    static String json(S3BenchmarkCommand.Target target, S3BenchmarkCommand.Load load, List<Result> results) {
         return String.format(
                 Locale.ROOT,
                 "{\"target\":\"%s\",\"sizeBytes\":%d,\"clients\":%d,\"results\":[%s]}",

@@ -23,11 +23,11 @@ final class RivalStoreProcess implements StoreProcess {
 
     private final Path folder;
     private final Process process;
-    private final BenchS3.Target target;
+    private final S3BenchmarkCommand.Target target;
     private final long startedNanos = System.nanoTime();
     private double secondsUntilReady;
 
-    private RivalStoreProcess(Path folder, Process process, BenchS3.Target target) {
+    private RivalStoreProcess(Path folder, Process process, S3BenchmarkCommand.Target target) {
         this.folder = folder;
         this.process = process;
         this.target = target;
@@ -47,9 +47,9 @@ final class RivalStoreProcess implements StoreProcess {
         RivalStoreProcess rival = new RivalStoreProcess(
                 folder,
                 shell.start(),
-                new BenchS3.Target(
+                new S3BenchmarkCommand.Target(
                         URI.create("http://127.0.0.1:" + port),
-                        BenchCompareStores.BUCKET,
+                        CompareStoresCommand.BUCKET,
                         key,
                         secret,
                         "",
@@ -67,7 +67,7 @@ final class RivalStoreProcess implements StoreProcess {
     }
 
     @Override
-    public BenchS3.Target target() {
+    public S3BenchmarkCommand.Target target() {
         return target;
     }
 

@@ -27,13 +27,13 @@ final class Runner {
     private static final int DOWNLOADED_PART_BYTES = 5 << 20;
 
     private final S3Session session;
-    private final BenchS3.Load load;
+    private final S3BenchmarkCommand.Load load;
     private final @Nullable PrintWriter progress;
     private final byte[] body;
     /** The number of the next put. Keys above it do not exist yet. */
     private final AtomicInteger nextPut = new AtomicInteger();
 
-    Runner(S3Session session, BenchS3.Load load, @Nullable PrintWriter progress) {
+    Runner(S3Session session, S3BenchmarkCommand.Load load, @Nullable PrintWriter progress) {
         this.session = session;
         this.load = load;
         this.progress = progress;

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class S3Session implements AutoCloseable {
     private static final String UPLOAD_ID = "<UploadId>";
 
-    private final BenchS3.Target target;
+    private final S3BenchmarkCommand.Target target;
     private final String host;
     private final SigV4Signer signature;
     private final ConcurrentLinkedDeque<HttpConnection> idle = new ConcurrentLinkedDeque<>();
 
-    S3Session(BenchS3.Target target) {
+    S3Session(S3BenchmarkCommand.Target target) {
         this.target = target;
         this.host = target.endpoint().getAuthority();
         this.signature = new SigV4Signer(target);

@@ -19,11 +19,11 @@ final class SigV4Signer {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
-    private final BenchS3.Target target;
+    private final S3BenchmarkCommand.Target target;
     private volatile DayKey dayKey;
     private volatile Timestamp timestamp = Timestamp.of(0);
 
-    SigV4Signer(BenchS3.Target target) {
+    SigV4Signer(S3BenchmarkCommand.Target target) {
         this.target = target;
         this.dayKey = derive(TIME.format(Instant.now()).substring(0, 8));
     }

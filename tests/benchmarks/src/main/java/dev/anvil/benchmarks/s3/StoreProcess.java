@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** A store that runs on this machine. */
 interface StoreProcess {
-    BenchS3.Target target();
+    S3BenchmarkCommand.Target target();
 
     /** Returns how long the start with a new folder took, if the store was started for the comparison. */
     OptionalDouble secondsUntilReady();

@@ -1,0 +1,41 @@
+package dev.anvil.cli.auth;
+
+import dev.anvil.cli.connection.ConnectionOptions;
+import dev.anvil.cli.output.Output;
+import dev.anvil.client.GatewayConnection;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "token",
+        aliases = "get-token",
+        description = "Print an access token for the header `authorization: Bearer TOKEN`.",
+        mixinStandardHelpOptions = true)
+final class PrintTokenCommand implements Callable<Integer> {
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    private final Output output = new Output();
+
+    @Option(
+            names = "--scope",
+            paramLabel = "ACTION|RESOURCE",
+            description = "Limit the permissions of the token; can be repeated.")
+    private List<String> scopes = List.of();
+
+    private record Issued(String accessToken, long expiresIn) {}
+
+    @Override
+    public Integer call() {
+        GatewayConnection.Token token;
+        try (GatewayConnection server = connection.open()) {
+            token = server.token(scopes);
+        }
+        output.show(new Issued(token.value(), token.seconds()), token::value);
+        return 0;
+    }
+}

@@ -1,0 +1,116 @@
+package dev.anvil.cli.connection;
+
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.client.CaFile;
+import dev.anvil.client.ClientFailure;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines the server for a command, in this order: the data folder or profile on the command line; the environment,
+ * as set by sourcing {@code anvil.env}; the profile named default; an instance in the default data folder of the
+ * current directory.
+ */
+final class ConnectionSettingsResolver {
+    private static final String DEFAULT_REGION = "us-east-1";
+
+    private final Map<String, String> environment;
+    private final Path defaultData;
+
+    ConnectionSettingsResolver(Map<String, String> environment, Path defaultData) {
+        this.environment = environment;
+        this.defaultData = defaultData;
+    }
+
+    ConnectionSettings find(
+            @Nullable Path data, @Nullable String profile, @Nullable String endpoint, @Nullable Path caFile) {
+        EnvFile source = source(data, profile, endpoint);
+        String address = endpoint != null ? endpoint : required(source, InstanceVariableNames.ENDPOINT);
+        return ConnectionSettings.of(
+                address,
+                required(source, InstanceVariableNames.ACCESS_KEY_ID),
+                required(source, InstanceVariableNames.SECRET_ACCESS_KEY),
+                source.get(InstanceVariableNames.SESSION_TOKEN).orElse(""),
+                source.get(InstanceVariableNames.REGION).orElse(DEFAULT_REGION),
+                Optional.ofNullable(caFile)
+                        .or(() -> source.get(InstanceVariableNames.CA_FILE)
+                                .filter(file -> !file.isBlank())
+                                .map(Path::of))
+                        .map(CaFile::new));
+    }
+
+    /** Returns the address of S3 alone, if it is known for the server that {@link #find} returns. */
+    Optional<URI> s3Endpoint(@Nullable Path data, @Nullable String profile, @Nullable String endpoint) {
+        return endpoint != null
+                ? Optional.empty()
+                : source(data, profile, null)
+                        .get(InstanceVariableNames.S3_ENDPOINT)
+                        .map(URI::create);
+    }
+
+    private EnvFile source(@Nullable Path data, @Nullable String profile, @Nullable String endpoint) {
+        if (data != null) {
+            return readInstance(data).orElseThrow(() -> notRunning(data));
+        }
+        Profiles profiles = Profiles.of(environment);
+        if (profile != null) {
+            return profiles.find(profile)
+                    .orElseThrow(() -> new ClientFailure("unknown profile '" + profile + "' (" + profiles.file(profile)
+                            + "): create it with `anvil configure --profile " + profile + "`"));
+        }
+        if (endpoint != null || environment.containsKey(InstanceVariableNames.ENDPOINT)) {
+            return new EnvFile(connectionVariables());
+        }
+        return profiles.find(Profiles.DEFAULT)
+                .or(() -> readInstance(defaultData))
+                .orElseThrow(() ->
+                        new ClientFailure("no server is configured: give --data DIR for an instance on this machine, or"
+                                + " --profile NAME after `anvil configure`, or set ANVIL_ENDPOINT, AWS_ACCESS_KEY_ID and"
+                                + " AWS_SECRET_ACCESS_KEY"));
+    }
+
+    private Map<String, String> connectionVariables() {
+        Map<String, String> variables = new java.util.LinkedHashMap<>();
+        for (String name : new String[] {
+            InstanceVariableNames.ENDPOINT,
+            InstanceVariableNames.CA_FILE,
+            InstanceVariableNames.ACCESS_KEY_ID,
+            InstanceVariableNames.SECRET_ACCESS_KEY,
+            InstanceVariableNames.SESSION_TOKEN,
+            InstanceVariableNames.REGION
+        }) {
+            String value = environment.get(name);
+            if (value != null) {
+                variables.put(name, value);
+            }
+        }
+        return variables;
+    }
+
+    private static Optional<EnvFile> readInstance(Path data) {
+        Path file = new DataFolder(data).env();
+        try {
+            return Files.exists(file) ? Optional.of(EnvFile.read(file)) : Optional.empty();
+        } catch (IOException e) {
+            throw new ClientFailure(file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private static ClientFailure notRunning(Path data) {
+        return new ClientFailure("no running instance in " + data + ": start it with `anvil up --data " + data + "`");
+    }
+
+    private static String required(EnvFile source, String name) {
+        return source.get(name)
+                .filter(value -> !value.isBlank())
+                .orElseThrow(() -> new ClientFailure(
+                        name + " is not set: use --data DIR, or --profile NAME after `anvil configure`, or set it"));
+    }
+}

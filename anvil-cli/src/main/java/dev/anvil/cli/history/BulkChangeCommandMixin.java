@@ -1,0 +1,102 @@
+package dev.anvil.cli.history;
+
+import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.StatusLine;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.ObjectServiceClient;
+import dev.anvil.client.history.BucketChangeInfo;
+import dev.anvil.client.history.DifferencePages;
+import dev.anvil.client.history.ObjectSelection;
+import dev.anvil.client.history.PendingBucketChange;
+import dev.anvil.model.PointInTime;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** What the commands for restores, undeletions and merges share: the dry run, the progress and the report. */
+final class BulkChangeCommandMixin {
+    @Option(names = "--dry-run", description = "Change nothing, and list what would change.")
+    private boolean dryRun;
+
+    @Mixin
+    private final DifferenceListMixin differences = new DifferenceListMixin();
+
+    /** @param undo the command that undoes the change, or null if nothing has changed */
+    record Report(
+            String bucket,
+            BucketChangeInfo change,
+            @Nullable String undo) {}
+
+    boolean isDryRun() {
+        return dryRun;
+    }
+
+    DifferencePages.Summary preview(PendingBucketChange planned) {
+        return differences.summarize(planned.dryRun());
+    }
+
+    /** Previews a restore into a bucket that does not exist yet. */
+    DifferencePages.Summary preview(ObjectServiceClient server, ObjectSelection objects, PointInTime at) {
+        return differences.summarizeAsAdded(server, objects, at);
+    }
+
+    /** @param subject what would be done, for example "merging a into b" */
+    static String previewText(DifferencePages.Summary summary, String subject) {
+        return DifferenceListMixin.list(summary) + "dry run: " + subject
+                + (summary.objects() == 0
+                        ? " would change nothing"
+                        : " would change " + PlainText.count(summary.objects(), "object") + ": "
+                                + HistoryText.totals(summary));
+    }
+
+    /** Waits for the end of a change, so that the next command can change the bucket again. */
+    static BucketChangeInfo await(PendingBucketChange planned, BucketChangeInfo started, String bucket) {
+        try (StatusLine status = new StatusLine()) {
+            return planned.await(started, change -> {
+                status.show(
+                        change.isVisible()
+                                ? "visible; storing " + PlainText.count(change.objects(), "object")
+                                        + " (continues after Ctrl-C)"
+                                : "preparing: " + PlainText.count(change.objects(), "object")
+                                        + " (continues after Ctrl-C)");
+                return true;
+            });
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+                // The change would exceed a quota, and has ended.
+                throw e;
+            }
+            throw new ClientFailure(
+                    "the change continues on the server, but its progress is not available (" + e.getMessage()
+                            + "). `anvil bucket history " + bucket + "` shows its state",
+                    e);
+        }
+    }
+
+    static BucketChangeInfo run(PendingBucketChange planned, String bucket) {
+        return await(planned, planned.start(), bucket);
+    }
+
+    /**
+     * Prints the result of a change with the command that undoes it, and returns the exit code.
+     *
+     * @param done what was done, for example "merged a into b"
+     * @param unchanged the text for a change without objects
+     */
+    static int report(
+            HistoryCommandMixin history,
+            ObjectSelection objects,
+            BucketChangeInfo change,
+            String done,
+            String unchanged) {
+        if (change.objects() == 0) {
+            return history.show(new Report(objects.bucket(), change, null), () -> unchanged);
+        }
+        String undo = history.restoreCommand(objects, change.undoAt());
+        return history.show(
+                new Report(objects.bucket(), change, undo),
+                () -> done + ": " + HistoryText.totals(change) + "\nto undo this: " + undo);
+    }
+}

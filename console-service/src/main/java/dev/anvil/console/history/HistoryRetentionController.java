@@ -1,0 +1,66 @@
+package dev.anvil.console.history;
+
+import dev.anvil.client.history.BucketHistory;
+import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.console.bucket.SettingsOverview;
+import dev.anvil.console.page.Notice;
+import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.session.ConsoleSession;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The page among the settings of a bucket with the retention and the size of its history, and its last changes. */
+@Controller
+final class HistoryRetentionController {
+    private static final List<Duration> USUAL = Stream.of(1, 6, 24, 3 * 24, 7 * 24, 14 * 24, 30 * 24, 90 * 24)
+            .map(Duration::ofHours)
+            .toList();
+
+    private final SignedInGatewayClient api;
+    private final SettingsOverview overview;
+
+    HistoryRetentionController(SignedInGatewayClient api, SettingsOverview overview) {
+        this.api = api;
+        this.overview = overview;
+    }
+
+    @GetMapping("/buckets/{bucket}/settings/history")
+    String show(@PathVariable String bucket, ConsoleSession session, Model model) {
+        overview.add(bucket, session, model);
+        Optional<BucketHistory> history = Optional.ofNullable((BucketHistory) model.getAttribute("history"));
+        model.addAttribute(
+                "retentions",
+                Stream.concat(
+                                USUAL.stream(),
+                                history.filter(BucketHistory::isOn).map(BucketHistory::retention).stream())
+                        .distinct()
+                        .sorted()
+                        .toList());
+        return "history/retention";
+    }
+
+    /** @param seconds absent for the retention of the installation */
+    @PostMapping("/buckets/{bucket}/settings/history")
+    String save(
+            @PathVariable String bucket,
+            @RequestParam(required = false) @Nullable Integer seconds,
+            ConsoleSession session,
+            HttpServletResponse response) {
+        HistoryServiceClient history = api.history(session);
+        var _ = seconds == null
+                ? history.useDefaultRetention(bucket)
+                : history.setRetention(bucket, Duration.ofSeconds(seconds));
+        Notice.success(response, "Saved");
+        return "redirect:/buckets/{bucket}/settings/history";
+    }
+}

@@ -1,0 +1,135 @@
+package dev.anvil.console.iam;
+
+import dev.anvil.client.AppAdminRole;
+import dev.anvil.client.RequestFilter;
+import dev.anvil.client.RequestInfo;
+import dev.anvil.console.page.ProblemException;
+import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.session.ConsoleSession;
+import java.util.List;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The recent requests, and why they were denied. */
+@Controller
+final class RecentRequestsController {
+    private static final int MAX_TENANTS = 200;
+
+    /** The choices of the filter. */
+    public enum StatusRange {
+        ALL("Any status", 0, 999),
+        DENIED("Denied (403)", 403, 403),
+        REFUSED("Refused (4xx)", 400, 499),
+        FAILED("Failed (5xx)", 500, 599),
+        SUCCEEDED("Successful", 0, 399);
+
+        private final String label;
+        private final int min;
+        private final int max;
+
+        StatusRange(String label, int min, int max) {
+            this.label = label;
+            this.min = min;
+            this.max = max;
+        }
+
+        public String label() {
+            return label;
+        }
+    }
+
+    private final SignedInGatewayClient api;
+
+    RecentRequestsController(SignedInGatewayClient api) {
+        this.api = api;
+    }
+
+    /** @param tenant for administrators; empty for all tenants */
+    @GetMapping("/requests")
+    String list(
+            @RequestParam(defaultValue = "") String tenant,
+            @RequestParam(defaultValue = "") String user,
+            @RequestParam(defaultValue = "") String bucket,
+            @RequestParam(defaultValue = "") String id,
+            @RequestParam(defaultValue = "ALL") StatusRange status,
+            @RequestParam(defaultValue = "false") boolean paused,
+            ConsoleSession session,
+            Model model) {
+        RequestFilter filter = new RequestFilter(id.strip(), user.strip(), bucket.strip(), status.min, status.max);
+        model.addAttribute("requests", find(session, tenant, filter));
+        model.addAttribute("filter", filter);
+        model.addAttribute("filtered", status != StatusRange.ALL || !(id + user + bucket).isBlank());
+        model.addAttribute("status", status);
+        model.addAttribute("statuses", StatusRange.values());
+        model.addAttribute("paused", paused);
+        model.addAttribute("tenant", tenant);
+        model.addAttribute(
+                "tenants",
+                isAdministrator(session) ? api.administration(session).tenantNames(MAX_TENANTS) : List.of());
+        return "access/requests";
+    }
+
+    /** The content of the dialog about one request. Administrators send its tenant, in which a policy may be added. */
+    @GetMapping("/requests/{id}")
+    String explain(@PathVariable String id, ConsoleSession session, Account account, Model model) {
+        RequestInfo request = find(session, "", RequestFilter.ofId(id)).stream()
+                .findFirst()
+                .orElseThrow(() -> new ProblemException(
+                        HttpStatus.NOT_FOUND, "The request is no longer kept", "Newer requests have replaced it."));
+        IamIdentityType kind = request.session().isEmpty() ? IamIdentityType.USER : IamIdentityType.ROLE;
+        model.addAttribute("shown", request);
+        model.addAttribute("kind", kind);
+        model.addAttribute("advice", advice(request));
+        RequestInfo.DenialInfo denial = request.denial();
+        if (denial != null) {
+            boolean ofThisAccount =
+                    !isAdministrator(session) || account.tenant().equals(request.tenant());
+            model.addAttribute("statement", formatted(denial.statement()));
+            model.addAttribute("proposals", PolicyProposal.of(denial));
+            model.addAttribute("warnings", PolicyProposal.warnings(denial, kind == IamIdentityType.ROLE));
+            model.addAttribute("policy", PolicyProposal.name(denial));
+            model.addAttribute(
+                    "mayAllow",
+                    ofThisAccount && account.may(Account.ANY_RESOURCE).contains("iam:Put" + kind.title() + "Policy"));
+        }
+        return "access/requests :: explanation";
+    }
+
+    /** Gateways cut off long statements. */
+    private static String formatted(String statement) {
+        return statement.endsWith("}") ? PolicyFormatter.format(statement) : statement;
+    }
+
+    private static String advice(RequestInfo request) {
+        RequestInfo.DenialInfo denial = request.denial();
+        if (denial != null && !denial.statement().isEmpty()) {
+            return "A denial always wins, so no further policy can allow this. Change or remove the statement.";
+        }
+        if (denial != null && request.user().isEmpty()) {
+            return "Give the client an access key, share a link to the file, or make the bucket public.";
+        }
+        return switch (request.errorCode()) {
+            case "SignatureDoesNotMatch" ->
+                "The client has a wrong secret key, or a proxy has changed the request, for example its header Host.";
+            case "InvalidAccessKeyId", "InvalidClientTokenId" ->
+                "The access key is mistyped, deleted, disabled or expired. It is not shown, because it might be a secret.";
+            case "RequestTimeTooSkewed" -> "Set the clock of the client.";
+            case "QuotaExceeded" -> "Delete objects, or raise the quota of the bucket or tenant.";
+            default -> "";
+        };
+    }
+
+    private List<RequestInfo> find(ConsoleSession session, String tenant, RequestFilter filter) {
+        return isAdministrator(session)
+                ? api.administration(session).requests(tenant, filter)
+                : api.requests(session, filter);
+    }
+
+    private boolean isAdministrator(ConsoleSession session) {
+        return api.role(session) != AppAdminRole.NONE;
+    }
+}

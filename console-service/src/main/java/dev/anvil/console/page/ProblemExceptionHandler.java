@@ -1,0 +1,63 @@
+package dev.anvil.console.page;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.ErrorResponse;
+import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.resource.NoResourceFoundException;
+
+/**
+ * Shows failures: as a page if a page was requested, and as a notice on the present page if the request was an action.
+ */
+@ControllerAdvice
+final class ProblemExceptionHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(ProblemExceptionHandler.class);
+
+    @ExceptionHandler(Exception.class)
+    ModelAndView show(Exception failure, HttpServletRequest request, HttpServletResponse response) throws Exception {
+        if (response.isCommitted()) {
+            throw failure;
+        }
+        Problem problem = failure instanceof ErrorResponse spring ? of(spring) : Problem.of(failure);
+        if (problem.status().equals(HttpStatus.INTERNAL_SERVER_ERROR)) {
+            LOG.error("A request failed: {} {}", request.getMethod(), request.getRequestURI(), failure);
+        }
+        response.reset();
+        SecurityHeaders.set(response);
+        response.setStatus(problem.status().value());
+        if (isPage(request)) {
+            return new ModelAndView("problem", Map.of("problem", problem), problem.status());
+        }
+        String text = problem.title() + ". " + problem.explanation();
+        if (request.getHeader("HX-Request") != null) {
+            response.setHeader("HX-Reswap", "none");
+            Notice.problem(response, text);
+        }
+        response.setContentType("text/plain;charset=UTF-8");
+        response.getWriter().write(text);
+        return new ModelAndView();
+    }
+
+    /** Links are followed by htmx, which does not name the content types that it accepts. */
+    private static boolean isPage(HttpServletRequest request) {
+        return request.getHeader("HX-Request") == null
+                ? String.valueOf(request.getHeader("Accept")).contains("text/html")
+                : request.getHeader("HX-Boosted") != null && request.getMethod().equals("GET");
+    }
+
+    private static Problem of(ErrorResponse failure) {
+        HttpStatus status = HttpStatus.valueOf(failure.getStatusCode().value());
+        return failure instanceof NoResourceFoundException || status.equals(HttpStatus.NOT_FOUND)
+                ? new Problem(HttpStatus.NOT_FOUND, "Page not found", "The address may be mistyped or out of date.")
+                : new Problem(
+                        status,
+                        "The request was refused",
+                        String.valueOf(failure.getBody().getDetail()));
+    }
+}

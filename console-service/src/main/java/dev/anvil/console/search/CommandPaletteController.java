@@ -1,0 +1,68 @@
+package dev.anvil.console.search;
+
+import dev.anvil.client.AppAdminRole;
+import dev.anvil.client.BucketEntry;
+import dev.anvil.console.bucket.BucketSettingDocument;
+import dev.anvil.console.peer.EmptyIfAccessDenied;
+import dev.anvil.console.peer.IamClientFactory;
+import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.session.ConsoleSession;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Lists names once when the command palette opens. The browser filters them while the person types. */
+@RestController
+final class CommandPaletteController {
+
+    private static final int MAX_NAMES = 1_000;
+
+    private final SignedInGatewayClient api;
+    private final IamClientFactory iam;
+
+    CommandPaletteController(SignedInGatewayClient api, IamClientFactory iam) {
+        this.api = api;
+        this.iam = iam;
+    }
+
+    /** @param settings the titles of the settings of a bucket, by the last part of their address */
+    record PaletteNames(
+            List<String> buckets,
+            List<String> users,
+            List<String> groups,
+            List<String> roles,
+            Map<String, String> settings) {}
+
+    @GetMapping("/palette")
+    PaletteNames names(ConsoleSession session) {
+        Map<String, String> settings = new LinkedHashMap<>(Map.of("history", "History"));
+        for (BucketSettingDocument setting : BucketSettingDocument.values()) {
+            settings.put(setting.path(), setting.title());
+        }
+        if (api.role(session) != AppAdminRole.NONE) {
+            settings.put("replication", "Replication");
+            settings.put("quota", "Quota");
+        }
+        return new PaletteNames(
+                EmptyIfAccessDenied.get(() -> api.buckets(session).list("")).orElse(List.of()).stream()
+                        .map(BucketEntry::name)
+                        .limit(MAX_NAMES)
+                        .toList(),
+                identities("User", session),
+                identities("Group", session),
+                identities("Role", session),
+                settings);
+    }
+
+    private List<String> identities(String kind, ConsoleSession session) {
+        return EmptyIfAccessDenied.get(() -> iam.as(session)
+                        .call("List" + kind + "s", Map.of("MaxItems", String.valueOf(MAX_NAMES)))
+                        .members(kind + "s"))
+                .orElse(List.of())
+                .stream()
+                .map(identity -> identity.text(kind + "Name"))
+                .toList();
+    }
+}

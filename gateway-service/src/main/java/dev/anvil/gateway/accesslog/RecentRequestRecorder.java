@@ -1,0 +1,12 @@
+package dev.anvil.gateway.accesslog;
+
+import dev.anvil.gateway.auth.Caller;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps requests for the page "Requests" of the console. A busy gateway keeps only some of them. */
+public interface RecentRequestRecorder {
+    /** Returns whether there is space for such a request. It takes no lock and allocates nothing. */
+    boolean accepts(int status, @Nullable Caller caller);
+
+    void add(RecentRequest request);
+}

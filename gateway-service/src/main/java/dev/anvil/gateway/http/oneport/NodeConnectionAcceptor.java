@@ -1,0 +1,97 @@
+package dev.anvil.gateway.http.oneport;
+
+import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+
+/** Accepts the connections of other nodes on the shared port. */
+final class NodeConnectionAcceptor {
+    /**
+     * A handshake occupies about 100 KiB and takes milliseconds. Clients without a certificate could start many of
+     * them, so a new one ends another.
+     */
+    private static final int MAX_HANDSHAKES = 32;
+
+    /** The fastest ones. Otherwise a client could choose one that needs many times as much processor time. */
+    private static final String[] KEY_EXCHANGES = {"x25519", "secp256r1"};
+
+    /**
+     * Computes the handshakes, so that clients that start many of them cannot occupy the threads that serve all
+     * connections. Handshakes that find no place in the queue fail, and other nodes try again.
+     */
+    private static final ThreadPoolExecutor HANDSHAKE_THREAD = new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.MINUTES,
+            new ArrayBlockingQueue<>(2 * MAX_HANDSHAKES),
+            Thread.ofPlatform().daemon().name("node-handshakes").factory());
+
+    private final SslContext context;
+    private final Supplier<Optional<InetSocketAddress>> server;
+    private final UnverifiedConnectionLimiter handshakes = new UnverifiedConnectionLimiter(MAX_HANDSHAKES);
+
+    NodeConnectionAcceptor(NodePort port) {
+        try {
+            this.context = GrpcSslContexts.configure(
+                            SslContextBuilder.forServer(port.tls().managers().getKeyManagerFactory()), SslProvider.JDK)
+                    .trustManager(port.tls().managers().getTrustManagerFactory())
+                    .clientAuth(ClientAuth.REQUIRE)
+                    .build();
+        } catch (SSLException e) {
+            throw new IllegalStateException("invalid certificate for connections between nodes", e);
+        }
+        this.server = port.server();
+    }
+
+    /** Returns the handler for a new connection, which is closed if the client has no certificate of the cluster. */
+    SslHandler newHandler(ByteBufAllocator buffers, Channel client, Runnable accepted) {
+        handshakes.add(client);
+        SslHandler handler = context.newHandler(buffers, handshakeThreadFor(client));
+        SSLParameters parameters = handler.engine().getSSLParameters();
+        parameters.setNamedGroups(KEY_EXCHANGES);
+        handler.engine().setSSLParameters(parameters);
+        handler.handshakeFuture().addListener(handshake -> {
+            handshakes.remove(client);
+            if (handshake.isSuccess()) {
+                accepted.run();
+            } else {
+                client.close();
+            }
+        });
+        return handler;
+    }
+
+    /** Tasks of displaced connections leave the queue, so that they do not take the places of other connections. */
+    private static Executor handshakeThreadFor(Channel client) {
+        return task -> {
+            HANDSHAKE_THREAD.execute(task);
+            client.closeFuture().addListener(_ -> HANDSHAKE_THREAD.remove(task));
+        };
+    }
+
+    /** Relays a connection after its handshake. Other nodes connect again until this one has started. */
+    void relay(Channel client, ProtocolDetector detector) {
+        server.get()
+                .ifPresentOrElse(
+                        address -> new ConnectionRelay(
+                                        _ -> TomcatConnectionFactory.connect(client, address, RelayHandler.to(client)))
+                                .start(client, detector),
+                        client::close);
+    }
+}

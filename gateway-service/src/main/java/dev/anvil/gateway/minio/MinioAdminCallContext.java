@@ -1,0 +1,189 @@
+package dev.anvil.gateway.minio;
+
+import dev.anvil.gateway.auth.Caller;
+import dev.anvil.gateway.query.AwsQueryApi;
+import dev.anvil.gateway.query.AwsQueryException;
+import dev.anvil.gateway.query.AwsQueryRequest;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
+import dev.anvil.s3.xml.XmlWriter;
+import java.io.ByteArrayOutputStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.DeserializationProblemHandler;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A request of an administrator, and the actions of IAM that it executes in the account of the administrator. */
+final class MinioAdminCallContext {
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .addHandler(new EmptyPropertyHandler())
+            .build();
+
+    /** Limits the number of elements in the XML document of a page. */
+    private static final String PAGE = "200";
+
+    /** Accepts unknown properties without a value, which clients send for options that were not used. */
+    private static final class EmptyPropertyHandler extends DeserializationProblemHandler {
+        @Override
+        public boolean handleUnknownProperty(
+                DeserializationContext context,
+                JsonParser parser,
+                ValueDeserializer<?> deserializer,
+                Object beanOrClass,
+                String name) {
+            return isEmpty(context.readTree(parser));
+        }
+    }
+
+    private final MinioAdminRequest request;
+    private final AwsQueryApi iam;
+    private final PayloadCipher cipher;
+    private final Set<String> read = new HashSet<>();
+
+    MinioAdminCallContext(MinioAdminRequest request, AwsQueryApi iam, PayloadCipher cipher) {
+        this.request = request;
+        this.iam = iam;
+        this.cipher = cipher;
+    }
+
+    Caller.App caller() {
+        return request.key().owner();
+    }
+
+    Instant received() {
+        return request.received();
+    }
+
+    Optional<String> optional(String parameter) {
+        read.add(parameter);
+        return request.parameters().first(parameter).filter(value -> !value.isEmpty());
+    }
+
+    String required(String parameter) {
+        return optional(parameter)
+                .orElseThrow(() -> MinioAdminException.invalid("The parameter " + parameter + " is missing."));
+    }
+
+    /** Returns all values of a parameter that may be repeated. */
+    List<String> all(String parameter) {
+        read.add(parameter);
+        return request.parameters().all().stream()
+                .filter(candidate ->
+                        candidate.name().equals(parameter) && !candidate.value().isEmpty())
+                .map(candidate -> candidate.value())
+                .toList();
+    }
+
+    <T> T body(Class<T> type) {
+        return parse(request.body(), type);
+    }
+
+    <T> T encryptedBody(Class<T> type) {
+        return parse(cipher.decrypt(request.key().secrets().getFirst(), request.body()), type);
+    }
+
+    byte[] encrypt(byte[] content) {
+        return cipher.encrypt(request.key().secrets().getFirst(), content);
+    }
+
+    /** Returns whether a value of a JSON document is null, or an empty text, list or object. */
+    static boolean isEmpty(JsonNode value) {
+        return value.isNull()
+                || (value.isContainer() ? value.isEmpty() : value.asString("").isEmpty());
+    }
+
+    /** The message does not contain values, which may be secrets. */
+    private static <T> T parse(byte[] json, Class<T> type) {
+        try {
+            T value = JSON.readValue(json, type);
+            if (value != null) {
+                return value;
+            }
+        } catch (UnrecognizedPropertyException e) {
+            throw MinioAdminException.notImplemented(
+                    "The property '" + e.getPropertyName() + "' is not supported. Nothing was changed.");
+        } catch (JacksonException _) {
+            // Reported below.
+        }
+        throw new MinioAdminException(400, "XMinioAdminConfigBadJSON", "The body is not the expected JSON document.");
+    }
+
+    /**
+     * Executes an action with the permissions of the caller, exactly like a request to the API of IAM. Changes are
+     * refused if a parameter of the request was not read before.
+     */
+    XmlElement execute(String action, Map<String, String> parameters) {
+        if (!action.startsWith("Get") && !action.startsWith("List")) {
+            requireAllRead();
+        }
+        try {
+            Consumer<XmlWriter> result = iam.execute(new AwsQueryRequest(
+                    request.requestId(), request.received(), request.origin(), caller(), action, parameters));
+            ByteArrayOutputStream xml = new ByteArrayOutputStream();
+            XmlWriter writer = new XmlWriter(xml).open("Result");
+            result.accept(writer);
+            writer.close().finish();
+            return XmlReader.parse(xml.toByteArray());
+        } catch (AwsQueryException e) {
+            throw MinioAdminException.of(e, action);
+        }
+    }
+
+    private void requireAllRead() {
+        request.parameters().all().stream()
+                .filter(parameter -> !parameter.value().isEmpty() && !read.contains(parameter.name()))
+                .findFirst()
+                .ifPresent(parameter -> {
+                    throw MinioAdminException.notImplemented(
+                            "The parameter '" + parameter.name() + "' is not supported. Nothing was changed.");
+                });
+    }
+
+    /** Returns the result, or empty if the user, group or policy does not exist. */
+    Optional<XmlElement> find(String action, Map<String, String> parameters) {
+        try {
+            return Optional.of(execute(action, parameters));
+        } catch (MinioAdminException e) {
+            if (e.isNotFound()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the items of a list from all its pages. */
+    List<XmlElement> list(String action, String list, Map<String, String> parameters) {
+        List<XmlElement> items = new ArrayList<>();
+        Map<String, String> page = new HashMap<>(parameters);
+        page.put("MaxItems", PAGE);
+        Optional<String> marker;
+        do {
+            XmlElement result = execute(action, page);
+            result.child(list).ifPresent(element -> items.addAll(element.children("member")));
+            marker = result.text("Marker");
+            marker.ifPresent(next -> page.put("Marker", next));
+        } while (marker.isPresent());
+        return items;
+    }
+
+    static String text(XmlElement element, String child) {
+        return element.text(child).orElse("");
+    }
+}

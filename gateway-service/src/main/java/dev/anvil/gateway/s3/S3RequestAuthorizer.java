@@ -1,0 +1,337 @@
+package dev.anvil.gateway.s3;
+
+import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.acl.AclJsonCodec;
+import dev.anvil.gateway.auth.AppPolicyAction;
+import dev.anvil.gateway.auth.AuthorizationDecision;
+import dev.anvil.gateway.auth.AuthorizationRequest;
+import dev.anvil.gateway.auth.AuthorizationResult;
+import dev.anvil.gateway.auth.Authorizer;
+import dev.anvil.gateway.auth.BucketAccessControl;
+import dev.anvil.gateway.auth.Caller;
+import dev.anvil.gateway.auth.Denial;
+import dev.anvil.gateway.auth.ObjectLookupState;
+import dev.anvil.gateway.auth.RequiredAclPermission;
+import dev.anvil.gateway.auth.RequiredHistoryPermission;
+import dev.anvil.gateway.auth.RequiredPermission;
+import dev.anvil.gateway.auth.Resource;
+import dev.anvil.model.ObjectKey;
+import dev.anvil.policy.CachedConditionKeys;
+import dev.anvil.policy.ConditionContext;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.CpuTimeSlicer;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/**
+ * Authorizes requests with the {@link Authorizer}: first before the handler is called, and again by the handler if the
+ * decision depends on the object. Reading an object therefore needs only one look-up.
+ */
+@Component
+public final class S3RequestAuthorizer {
+    private static final RequiredPermission LIST_BUCKET = new RequiredPermission(
+            AppPolicyAction.OBJECT_LIST, "s3:ListBucket", RequiredAclPermission.BUCKET_READ, false);
+
+    static final RequiredPermission BYPASS_GOVERNANCE = new RequiredPermission(
+            AppPolicyAction.OBJECT_BYPASS_GOVERNANCE,
+            "s3:BypassGovernanceRetention",
+            RequiredAclPermission.NONE,
+            false);
+
+    private static final RequiredPermission DELETE_VERSION =
+            RequiredPermission.ofVersion(AppPolicyAction.OBJECT_DELETE);
+
+    private final Authorizer authorizer;
+
+    public S3RequestAuthorizer(Authorizer authorizer) {
+        this.authorizer = authorizer;
+    }
+
+    /** Called before the body is read. Postpones decisions that depend on the object. */
+    public void authorize(S3Request request) {
+        S3RequestContext context = request.context();
+        OperationPermission permission = context.operation().permission();
+        permission.action().ifPresent(action -> {
+            switch (permission.scope()) {
+                case TARGET -> {
+                    AuthorizationRequest authorization = authorizationRequest(context, action, targetOf(request));
+                    if (context.operation() == S3Operation.LIST_BUCKETS && !Authorizer.isDenied(authorization)) {
+                        // Without the permission for all buckets, BucketOperations lists those that the caller may
+                        // use.
+                        return;
+                    }
+                    refuseIfDenied(authorization);
+                    if (request instanceof S3Request.OfObject object) {
+                        for (RequiredPermission requirement :
+                                AdditionalRequiredPermissions.of(context, object.bucket(), hasVersionId(context))) {
+                            refuseIfDenied(authorization.withRequirement(requirement));
+                        }
+                    }
+                }
+                case PREFIX -> refuseIfDenied(authorizationRequest(context, action, prefixOf(request)));
+                case EACH_KEY -> requireAllowedForSomeKey(request, action);
+                case BY_METHOD -> {
+                    Caller.App app = context.app();
+                    if (request instanceof S3Request.OfBucket target
+                            && !Authorizer.isBucketOwner(app, target.bucket())) {
+                        throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
+                    }
+                }
+                case IN_FORM -> {
+                    // The handler authorizes the request after it has read the form.
+                }
+                case NONE ->
+                    throw new IllegalStateException(context.operation() + " needs " + action + " without a resource");
+            }
+        });
+    }
+
+    /**
+     * Requires what a read of the past needs in addition to the same read of the present. The object may have got other
+     * tags since, so the permission to read it must not depend on them.
+     */
+    public void authorizePast(S3RequestContext context, Bucket present, ObjectKey key) {
+        if (context.operation() != S3Operation.PREFLIGHT_OBJECT) {
+            Resource object = new Resource.OfObject(present, key);
+            require(context, RequiredHistoryPermission.toReadPast(present, object));
+            require(context, RequiredHistoryPermission.of(AppPolicyAction.OBJECT_READ, object));
+        }
+    }
+
+    void authorizePast(S3Request.OfBucket present) {
+        S3RequestContext context = present.context();
+        if (context.operation().isListing()) {
+            require(
+                    context,
+                    RequiredHistoryPermission.toListPast(
+                            present.bucket(), context.parameter("prefix").orElse("")));
+        } else if (context.operation() != S3Operation.PREFLIGHT_BUCKET) {
+            require(context, RequiredHistoryPermission.toDescribe(present.bucket()));
+        }
+    }
+
+    private void require(S3RequestContext context, List<RequiredHistoryPermission> needed) {
+        for (RequiredHistoryPermission access : needed) {
+            ConditionContext conditionKeys = access.conditionKeys(RequestConditionKeys.of(context));
+            if (!authorizer.allows(context.caller(), access.permission(), access.resource(), conditionKeys)) {
+                Denial denial =
+                        authorizer.denial(context.caller(), access.permission(), access.resource(), conditionKeys);
+                throw new S3ErrorException(
+                        S3ErrorCode.ACCESS_DENIED, "Access Denied: " + access.denial(), denial.asCause());
+            }
+        }
+    }
+
+    /** Returns whether the caller may list all buckets. Other callers see only those that they may use. */
+    public boolean mayListAllBuckets(S3RequestContext context) {
+        return authorizer.allows(
+                context.caller(),
+                RequiredPermission.of(AppPolicyAction.BUCKET_LIST),
+                new Resource.Account(),
+                RequestConditionKeys.of(context));
+    }
+
+    /**
+     * Returns the buckets that a listing of all buckets contains: those that the caller may list, or without the
+     * permission for all buckets those whose keys the caller may list or whose region it may read, as in MinIO.
+     */
+    public Predicate<Bucket> visibleBuckets(S3RequestContext context, boolean all) {
+        RequestConditionKeys conditionKeys = RequestConditionKeys.of(context);
+        // Comparing thousands of buckets with all patterns of large policies takes seconds.
+        CpuTimeSlicer slice = new CpuTimeSlicer();
+        return bucket -> {
+            slice.pauseIfOver();
+            return all ? isListed(context, bucket, conditionKeys) : mayUse(context, bucket, conditionKeys);
+        };
+    }
+
+    private boolean mayUse(S3RequestContext context, Bucket bucket, RequestConditionKeys conditionKeys) {
+        return context.caller() instanceof Caller.App app
+                && (authorizer.callerPoliciesAllow(app, LIST_BUCKET, new Resource.OfPrefix(bucket, ""), conditionKeys)
+                        || authorizer.callerPoliciesAllow(
+                                app,
+                                RequiredPermission.of(AppPolicyAction.BUCKET_READ),
+                                new Resource.OfBucket(bucket),
+                                conditionKeys));
+    }
+
+    private boolean isListed(S3RequestContext context, Bucket bucket, RequestConditionKeys conditionKeys) {
+        return authorizer.allows(
+                context.caller(),
+                RequiredPermission.of(AppPolicyAction.BUCKET_LIST),
+                new Resource.OfBucket(bucket),
+                conditionKeys);
+    }
+
+    /** Called after the object was looked up. */
+    public void authorize(S3Request.OfObject request, ObjectVersion found) {
+        S3RequestContext context = request.context();
+        context.operation().permission().action().ifPresent(action -> {
+            AuthorizationRequest authorization = authorizationRequest(context, action, request.resource());
+            requireAllowed(authorization, context, found);
+            for (RequiredPermission requirement :
+                    AdditionalRequiredPermissions.of(context, request.bucket(), hasVersionId(context))) {
+                requireAllowed(authorization.withRequirement(requirement), context, found);
+            }
+        });
+    }
+
+    /**
+     * Returns the error for a missing object or source of a copy. As on AWS, only callers that may list the keys learn
+     * that it does not exist.
+     */
+    public S3ErrorException notFoundOrDenied(
+            S3RequestContext context, Bucket bucket, ObjectKey key, S3ErrorException notFound) {
+        RequestConditionKeys conditionKeys = RequestConditionKeys.of(context).asListing(key.value());
+        AuthorizationRequest listing = new AuthorizationRequest(
+                context.caller(), LIST_BUCKET, new Resource.OfPrefix(bucket, key.value()), conditionKeys);
+        AuthorizationResult result = authorizer.explain(listing);
+        if (result.decision() == AuthorizationDecision.ALLOWED) {
+            return notFound;
+        }
+        return authorizer
+                .denial(listing, result)
+                .withReason("the object does not exist, and only callers that may list it get 404")
+                .toError();
+    }
+
+    /** Called before the source of a copy is looked up. Postpones decisions that depend on the object. */
+    public void authorizeSource(S3RequestContext context, Bucket bucket, ObjectKey key, boolean hasVersionId) {
+        refuseIfDenied(sourceAuthorizationRequest(context, bucket, key, hasVersionId));
+    }
+
+    public void authorizeSource(S3RequestContext context, Bucket bucket, ObjectVersion found, boolean hasVersionId) {
+        requireAllowed(sourceAuthorizationRequest(context, bucket, found.key(), hasVersionId), context, found);
+    }
+
+    /** A copy that includes the tags reads those of its source and sets those of its target. */
+    public void requireCopyOfTags(S3Request.OfObject target, Bucket source, ObjectVersion found, boolean hasVersionId) {
+        S3RequestContext context = target.context();
+        RequiredPermission readTags =
+                S3Operation.GET_OBJECT_TAGGING.permission().requirement(AppPolicyAction.OBJECT_READ, hasVersionId);
+        requireAllowed(
+                sourceAuthorizationRequest(context, source, found.key(), hasVersionId)
+                        .withRequirement(readTags),
+                context,
+                found);
+        refuseIfDenied(new AuthorizationRequest(
+                context.caller(),
+                AdditionalRequiredPermissions.forCopiedTags(),
+                target.resource(),
+                RequestConditionKeys.of(context)));
+    }
+
+    /** Returns whether the caller may delete versions with retention in governance mode, or shorten it. */
+    public boolean mayBypassGovernance(S3RequestContext context, Bucket bucket, ObjectKey key) {
+        return allows(BYPASS_GOVERNANCE, context, bucket, key);
+    }
+
+    /** Returns whether the caller may delete versions for good. */
+    public boolean mayDeleteVersions(S3RequestContext context, Bucket bucket, ObjectKey key) {
+        return allows(DELETE_VERSION, context, bucket, key);
+    }
+
+    private boolean allows(RequiredPermission permission, S3RequestContext context, Bucket bucket, ObjectKey key) {
+        Resource object = new Resource.OfObject(bucket, key);
+        return authorizer.evaluate(new AuthorizationRequest(
+                        context.caller(), permission, object, RequestConditionKeys.of(context)))
+                == AuthorizationDecision.ALLOWED;
+    }
+
+    /** Returns the authorizer for the keys in the body of a request. */
+    public BatchObjectKeyAuthorizer keyAuthorizer(S3Request.OfBucket request) {
+        return new BatchObjectKeyAuthorizer(authorizer, request);
+    }
+
+    /** Returns the settings of the bucket that affect authorization. */
+    public BucketAccessControl accessControlOf(Bucket bucket) {
+        return authorizer.accessControlOf(bucket);
+    }
+
+    private void requireAllowed(AuthorizationRequest authorization, S3RequestContext context, ObjectVersion found) {
+        ObjectLookupState state = new ObjectLookupState.Present(AclJsonCodec.ofObject(found.attributes()));
+        RequestConditionKeys conditionKeys =
+                RequestConditionKeys.of(context).withTags(found.attributes().tags());
+        AuthorizationRequest withObject = authorization.withObject(state, conditionKeys);
+        AuthorizationResult result = authorizer.explain(withObject);
+        if (result.decision() != AuthorizationDecision.ALLOWED) {
+            throw authorizer.denial(withObject, result).toError();
+        }
+    }
+
+    private void refuseIfDenied(AuthorizationRequest authorization) {
+        AuthorizationResult result = authorizer.explain(authorization);
+        AuthorizationDecision decision = result.decision();
+        boolean mayProceed = decision == AuthorizationDecision.ALLOWED
+                || decision == AuthorizationDecision.DEPENDS_ON_OBJECT
+                        && authorization.requirement().dependsOnObject();
+        if (!mayProceed) {
+            throw authorizer.denial(authorization, result).toError();
+        }
+    }
+
+    /** If the caller may not do this with any key of the bucket, the body is not read. */
+    private void requireAllowedForSomeKey(S3Request request, AppPolicyAction action) {
+        if (request instanceof S3Request.OfBucket bucketRequest) {
+            OperationPermission permission = bucketRequest.context().operation().permission();
+            CachedConditionKeys conditionKeys = authorizer.conditionKeysOf(
+                    bucketRequest.bucket(), RequestConditionKeys.of(bucketRequest.context()));
+            Resource someKey = new Resource.OfSomeKey(bucketRequest.bucket());
+            boolean possible = Stream.of(false, true)
+                    .map(hasVersionId -> new AuthorizationRequest(
+                            bucketRequest.context().caller(),
+                            permission.requirement(action, hasVersionId),
+                            someKey,
+                            conditionKeys))
+                    .anyMatch(authorization -> authorizer.evaluate(authorization) == AuthorizationDecision.ALLOWED);
+            if (!possible) {
+                AuthorizationRequest denied = new AuthorizationRequest(
+                        bucketRequest.context().caller(),
+                        permission.requirement(action, false),
+                        someKey,
+                        conditionKeys);
+                throw authorizer.denial(denied, authorizer.explain(denied)).toError();
+            }
+        }
+    }
+
+    private static AuthorizationRequest authorizationRequest(
+            S3RequestContext context, AppPolicyAction action, Resource resource) {
+        RequiredPermission requirement = context.operation().permission().requirement(action, hasVersionId(context));
+        return new AuthorizationRequest(context.caller(), requirement, resource, RequestConditionKeys.of(context));
+    }
+
+    private static boolean hasVersionId(S3RequestContext context) {
+        String id = context.parameters().get("versionId");
+        return id != null && !id.isEmpty();
+    }
+
+    private static AuthorizationRequest sourceAuthorizationRequest(
+            S3RequestContext context, Bucket bucket, ObjectKey key, boolean hasVersionId) {
+        RequiredPermission requirement =
+                S3Operation.GET_OBJECT.permission().requirement(AppPolicyAction.OBJECT_READ, hasVersionId);
+        return new AuthorizationRequest(
+                context.caller(), requirement, new Resource.OfObject(bucket, key), RequestConditionKeys.of(context));
+    }
+
+    private static Resource targetOf(S3Request request) {
+        return switch (request) {
+            case S3Request.OfAccount _ -> new Resource.Account();
+            case S3Request.OfNewBucket newBucket -> new Resource.NewBucket(newBucket.name());
+            case S3Request.OfBucket bucketRequest -> new Resource.OfBucket(bucketRequest.bucket());
+            case S3Request.OfObject object -> object.resource();
+        };
+    }
+
+    private static Resource prefixOf(S3Request request) {
+        return request instanceof S3Request.OfBucket bucketRequest
+                ? new Resource.OfPrefix(
+                        bucketRequest.bucket(),
+                        bucketRequest.context().parameter("prefix").orElse(""))
+                : targetOf(request);
+    }
+}

@@ -1,0 +1,104 @@
+package dev.anvil.gateway.s3.logging;
+
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.BucketSetting;
+import dev.anvil.model.BucketName;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
+import dev.anvil.s3.xml.XmlWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * The logging configuration of a bucket.
+ *
+ * @param target the bucket that receives the log
+ * @param prefix the beginning of the keys of log objects
+ */
+public record BucketLoggingTarget(BucketName target, String prefix, KeyFormat format) {
+    /** Leaves room for the rest of the key. */
+    private static final int MAX_PREFIX_BYTES = 800;
+
+    /** What follows the prefix in the keys of log objects. */
+    public enum KeyFormat {
+        /** The time of delivery. */
+        SIMPLE,
+        /** Account, region, bucket, and the date of the requests. */
+        PARTITIONED_BY_EVENT_TIME,
+        /** Account, region, bucket, and the date of delivery. */
+        PARTITIONED_BY_DELIVERY_TIME
+    }
+
+    static Optional<BucketLoggingTarget> of(Bucket bucket) {
+        return bucket.setting(BucketSetting.LOGGING)
+                .flatMap(document -> parse(document.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Returns empty if the document disables logging. */
+    public static Optional<BucketLoggingTarget> parse(byte[] document) {
+        return XmlReader.parse(
+                document,
+                "BucketLoggingStatus",
+                root -> root.child("LoggingEnabled").map(BucketLoggingTarget::parse));
+    }
+
+    private static BucketLoggingTarget parse(XmlElement enabled) {
+        String target = enabled.requiredText("TargetBucket");
+        if (!BucketName.isValid(target)) {
+            throw new S3ErrorException(S3ErrorCode.INVALID_TARGET_BUCKET_FOR_LOGGING);
+        }
+        String prefix = enabled.text("TargetPrefix").orElse("");
+        if (prefix.getBytes(StandardCharsets.UTF_8).length > MAX_PREFIX_BYTES) {
+            throw new S3ErrorException(
+                    S3ErrorCode.INVALID_ARGUMENT, "TargetPrefix can have at most " + MAX_PREFIX_BYTES + " bytes.");
+        }
+        if (enabled.child("TargetGrants").isPresent()) {
+            throw new S3ErrorException(
+                    S3ErrorCode.NOT_IMPLEMENTED,
+                    "TargetGrants is not implemented. Grant access to the log by the policy of the target bucket.");
+        }
+        KeyFormat format = enabled.child("TargetObjectKeyFormat")
+                .map(BucketLoggingTarget::format)
+                .orElse(KeyFormat.SIMPLE);
+        return new BucketLoggingTarget(new BucketName(target), prefix, format);
+    }
+
+    private static KeyFormat format(XmlElement keyFormat) {
+        keyFormat.ignore("SimplePrefix");
+        return keyFormat
+                .child("PartitionedPrefix")
+                .map(BucketLoggingTarget::partitioned)
+                .orElse(KeyFormat.SIMPLE);
+    }
+
+    private static KeyFormat partitioned(XmlElement partitionedPrefix) {
+        return switch (partitionedPrefix
+                .text("PartitionDateSource")
+                .orElse("EventTime")
+                .strip()) {
+            case "EventTime" -> KeyFormat.PARTITIONED_BY_EVENT_TIME;
+            case "DeliveryTime" -> KeyFormat.PARTITIONED_BY_DELIVERY_TIME;
+            default -> throw XmlReader.malformed();
+        };
+    }
+
+    public void writeTo(XmlWriter xml) {
+        xml.openRoot("BucketLoggingStatus")
+                .open("LoggingEnabled")
+                .element("TargetBucket", target.value())
+                .element("TargetPrefix", prefix)
+                .open("TargetObjectKeyFormat");
+        switch (format) {
+            case SIMPLE -> xml.open("SimplePrefix").close();
+            case PARTITIONED_BY_EVENT_TIME -> writePartitioned(xml, "EventTime");
+            case PARTITIONED_BY_DELIVERY_TIME -> writePartitioned(xml, "DeliveryTime");
+        }
+        xml.close().close().close();
+    }
+
+    private static void writePartitioned(XmlWriter xml, String dateSource) {
+        xml.open("PartitionedPrefix").element("PartitionDateSource", dateSource).close();
+    }
+}

@@ -1,0 +1,23 @@
+package dev.anvil.gc.lease;
+
+import dev.anvil.catalogue.queue.Task;
+import dev.anvil.model.task.TaskType;
+import java.util.Map;
+
+/**
+ * Executes several tasks of one type together, which takes fewer calls. Must be idempotent like a {@link TaskHandler}.
+ */
+public interface TaskBatchHandler {
+    /** The maximum number of tasks in a batch. A batch occupies one of the worker's slots. */
+    int MAX_TASKS = 64;
+
+    TaskType type();
+
+    /**
+     * Executes the tasks. Checks the catalogue first, and skips tasks whose lease is lost.
+     *
+     * @return the outcomes, without those of tasks whose lease is lost. If this method throws, all tasks are repeated
+     * one by one, so that each fails only for its own reason
+     */
+    Map<Task, TaskOutcome> handle(Map<Task, LeaseCheck> tasks) throws InterruptedException;
+}

@@ -1,0 +1,70 @@
+package dev.anvil.gc.peer;
+
+import dev.anvil.gc.audit.DrivesInUseReporter;
+import dev.anvil.membership.v1.Drive;
+import dev.anvil.membership.v1.ForgetDrivesRequest;
+import dev.anvil.membership.v1.GetViewRequest;
+import dev.anvil.membership.v1.MembershipServiceGrpc;
+import dev.anvil.membership.v1.MembershipServiceGrpc.MembershipServiceBlockingStub;
+import dev.anvil.membership.v1.NodeState;
+import dev.anvil.model.DriveId;
+import dev.anvil.runtime.setting.HostPort;
+import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports to the membership process that this worker is registered with, which informs the others. The calls are rare,
+ * so no connection is kept open.
+ */
+final class GrpcDrivesInUseReporter implements DrivesInUseReporter {
+    private static final Logger LOG = LoggerFactory.getLogger(GrpcDrivesInUseReporter.class);
+
+    private final Supplier<Optional<HostPort>> member;
+    private final Function<HostPort, ManagedChannel> connect;
+
+    GrpcDrivesInUseReporter(Supplier<Optional<HostPort>> member, Function<HostPort, ManagedChannel> connect) {
+        this.member = member;
+        this.connect = connect;
+    }
+
+    @Override
+    public void reportDrivesInUse(Set<DriveId> drivesInUse) {
+        member.get().ifPresent(address -> {
+            ManagedChannel channel = connect.apply(address);
+            try {
+                forgetUnusedDrives(MembershipServiceGrpc.newBlockingStub(channel), drivesInUse);
+            } catch (StatusRuntimeException e) {
+                LOG.info(
+                        "Cannot report unused drives to member {}; will be retried after the next audit: {}",
+                        address,
+                        e.getStatus());
+            } finally {
+                channel.shutdown();
+            }
+        });
+    }
+
+    private static void forgetUnusedDrives(MembershipServiceBlockingStub membership, Set<DriveId> drivesInUse) {
+        List<String> unusedDrives = membership.getView(GetViewRequest.getDefaultInstance()).getNodesList().stream()
+                .filter(node -> node.getState() == NodeState.NODE_STATE_LOST
+                        || node.getState() == NodeState.NODE_STATE_DECOMMISSIONED)
+                .flatMap(node -> node.getDrivesList().stream())
+                .map(Drive::getDriveId)
+                .filter(drive -> !drivesInUse.contains(DriveId.parse(drive)))
+                .toList();
+        if (!unusedDrives.isEmpty()) {
+            LOG.debug(
+                    "No object has a shard on these drives, so they can be removed if they are lost: {}", unusedDrives);
+            var _ = membership.forgetDrives(ForgetDrivesRequest.newBuilder()
+                    .addAllDriveIds(unusedDrives)
+                    .build());
+        }
+    }
+}

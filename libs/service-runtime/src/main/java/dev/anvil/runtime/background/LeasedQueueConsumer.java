@@ -1,0 +1,91 @@
+package dev.anvil.runtime.background;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The work of a {@link BackgroundTask} that several processes share: leases items from a queue and executes each in a
+ * virtual thread, with a limit for the number of concurrent ones.
+ *
+ * @param <I> an item of the queue, or several that are executed together
+ */
+public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
+    private static final Logger LOG = LoggerFactory.getLogger(LeasedQueueConsumer.class);
+    private static final Duration NO_PAUSE = Duration.ofNanos(1);
+    /** Ends the background task. */
+    private static final Duration DISABLED = Duration.ZERO;
+
+    private final String name;
+    private final int concurrency;
+    private final Duration collectDelay;
+    private final IntFunction<List<I>> lease;
+    private final Consumer<I> execution;
+    private final Semaphore slots;
+    private final AtomicLong executed = new AtomicLong();
+
+    /**
+     * @param concurrency the number of items that are executed at the same time; 0 disables the work
+     * @param lease leases up to the given number of items, and waits for a while if there are none
+     * @param execution executes an item and reports the result to the queue. If it fails, the lease ends, and the item
+     *     is leased again
+     */
+    public LeasedQueueConsumer(String name, int concurrency, IntFunction<List<I>> lease, Consumer<I> execution) {
+        this(name, concurrency, NO_PAUSE, lease, execution);
+    }
+
+    /** @param collectDelay the pause after a lease of fewer items than possible, so that some more become due */
+    public LeasedQueueConsumer(
+            String name, int concurrency, Duration collectDelay, IntFunction<List<I>> lease, Consumer<I> execution) {
+        this.name = name;
+        this.concurrency = concurrency;
+        this.collectDelay = collectDelay;
+        this.lease = lease;
+        this.execution = execution;
+        this.slots = new Semaphore(concurrency);
+    }
+
+    @Override
+    public Duration run() throws InterruptedException {
+        if (concurrency == 0) {
+            return DISABLED;
+        }
+        slots.acquire();
+        int free = 1 + slots.drainPermits();
+        List<I> leased = List.of();
+        try {
+            leased = lease.apply(free);
+        } finally {
+            slots.release(free - leased.size());
+        }
+        leased.forEach(item -> Thread.ofVirtual().name(name).start(() -> execute(item)));
+        return !leased.isEmpty() && leased.size() < free ? collectDelay : NO_PAUSE;
+    }
+
+    private void execute(I item) {
+        try {
+            execution.accept(item);
+            executed.incrementAndGet();
+        } catch (RuntimeException | Error e) {
+            LOG.warn("Background task {} will repeat {}", name, item, e);
+        } finally {
+            slots.release();
+        }
+    }
+
+    /** Waits until nothing is executed any more. Returns false after the timeout. Nothing is executed afterwards. */
+    public boolean awaitEnd(Duration timeout) throws InterruptedException {
+        return slots.tryAcquire(concurrency, timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public String progress() {
+        return executed + " done";
+    }
+}

@@ -1,0 +1,73 @@
+package dev.anvil.runtime.background;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(20)
+class LeasedQueueConsumerTest {
+    private final BlockingQueue<Integer> limits = new LinkedBlockingQueue<>();
+
+    /** Returns an item for each free slot and remembers how many were free. */
+    private final IntFunction<List<Integer>> fullQueue = limit -> {
+        limits.add(limit);
+        return List.of(1, 2, 3).subList(0, limit);
+    };
+
+    @Test
+    void leasesOnlyForFreeSlots() throws InterruptedException {
+        CountDownLatch end = new CountDownLatch(1);
+        LeasedQueueConsumer<Integer> work = new LeasedQueueConsumer<>("test", 3, fullQueue, item -> {
+            if (item > 1) {
+                await(end);
+            }
+        });
+        assertThat(work.run()).isPositive();
+        // Waits for the slot of the first item, because the other two are occupied.
+        work.run();
+        assertThat(limits).containsExactly(3, 1);
+        end.countDown();
+    }
+
+    @Test
+    void failuresReleaseTheirSlots() throws InterruptedException {
+        LeasedQueueConsumer<Integer> work = new LeasedQueueConsumer<>("test", 1, fullQueue, _ -> {
+            throw new IllegalStateException("no connection");
+        });
+        work.run();
+        work.run();
+        LeasedQueueConsumer<Integer> withoutQueue = new LeasedQueueConsumer<>(
+                "test",
+                1,
+                _ -> {
+                    throw new IllegalStateException("no queue");
+                },
+                _ -> {});
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(withoutQueue::run).hasMessage("no queue");
+        }
+    }
+
+    @Test
+    void zeroSlotsDisableTheWork() throws InterruptedException {
+        assertThat(new LeasedQueueConsumer<>("test", 0, fullQueue, _ -> {}).run())
+                .isEqualTo(Duration.ZERO);
+        assertThat(limits).isEmpty();
+    }
+
+    private static void await(CountDownLatch latch) {
+        try {
+            latch.await();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package dev.anvil.metadata.object;
+
+import dev.anvil.metadata.database.ChangedKey;
+import dev.anvil.metadata.database.DatabaseOutageClassifier;
+import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.RequestBatcher;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.lang.reflect.Array;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes concurrent writes of the same kind in one transaction. Each of them succeeds or is refused independently.
+ *
+ * @param <Q> the requested write
+ * @param <R> its result
+ */
+final class WriteBatcher<Q, R> {
+    static final int MAX_BATCH_SIZE = 32;
+
+    /**
+     * Another transaction holds the lock of the bucket or the key. The other writes of the batch do not wait for it.
+     */
+    private static final String BUSY = "BUSY";
+
+    /** Both are empty if the write must be repeated on its own. */
+    record Outcome<R>(Optional<R> result, @Nullable ServiceFailure refusal) {}
+
+    /** Reads the result of a write that was not refused. */
+    interface RowReader<Q, R> {
+        R read(ResultSet row, Q write) throws SQLException;
+    }
+
+    private final RegionalDatabase database;
+    private final String sql;
+    private final Function<Q, ChangedKey> key;
+    private final Function<Q, Map<String, @Nullable Object>> parameters;
+    private final Map<Class<?>, List<String>> arrays;
+    private final RowReader<Q, R> reader;
+    private final RequestBatcher<Q, Outcome<R>> batcher = new RequestBatcher<>(MAX_BATCH_SIZE, this::executeBatch);
+
+    /**
+     * @param sql a query that executes all writes, and returns a row with the outcome of each, in order
+     * @param parameters the parameters of a write by name
+     * @param arrays the names of the parameters that the query expects as arrays with an element for each write, by
+     * type. The others are the same for all writes
+     */
+    WriteBatcher(
+            RegionalDatabase database,
+            String sql,
+            Function<Q, ChangedKey> key,
+            Function<Q, Map<String, @Nullable Object>> parameters,
+            Map<Class<?>, List<String>> arrays,
+            RowReader<Q, R> reader) {
+        this.database = database;
+        this.sql = sql;
+        this.key = key;
+        this.parameters = parameters;
+        this.arrays = arrays;
+        this.reader = reader;
+    }
+
+    R execute(Q write) {
+        return complete(write, batcher.execute(write));
+    }
+
+    /** Returns the result of a write that was part of a batch, after repeating it on its own if necessary. */
+    R complete(Q write, Outcome<R> outcome) {
+        return result(outcome)
+                .or(() -> result(executeBatch(List.of(write)).getFirst()))
+                .orElseThrow(() -> new IllegalStateException("a write failed in the batch and alone"));
+    }
+
+    /** Returns empty if the write must be repeated on its own. */
+    private Optional<R> result(Outcome<R> outcome) {
+        if (outcome.refusal() != null) {
+            throw outcome.refusal();
+        }
+        return outcome.result();
+    }
+
+    List<Outcome<R>> executeBatch(List<Q> writes) {
+        try {
+            // Only a write on its own waits for the lock of its key.
+            return writes.size() == 1
+                    ? database.changeKey(key.apply(writes.getFirst()), () -> executeStatement(writes))
+                    : executeStatement(writes);
+        } catch (RuntimeException failure) {
+            if (writes.size() == 1 || DatabaseOutageClassifier.caused(failure)) {
+                throw failure;
+            }
+            // One of the writes failed and with it the whole transaction. Each is repeated on its own, which shows
+            // which one it was.
+            return Collections.nCopies(writes.size(), new Outcome<>(Optional.empty(), null));
+        }
+    }
+
+    private List<Outcome<R>> executeStatement(List<Q> writes) {
+        return database.statement(jdbc -> jdbc.sql(sql)
+                .params(columns(writes))
+                .query((row, index) -> outcome(row, writes.get(index)))
+                .list());
+    }
+
+    private Map<String, @Nullable Object> columns(List<Q> writes) {
+        List<Map<String, @Nullable Object>> rows =
+                writes.stream().map(parameters).toList();
+        Map<String, @Nullable Object> columns = new HashMap<>(rows.getFirst());
+        arrays.forEach((type, names) -> names.forEach(name -> columns.put(name, column(rows, type, name))));
+        return columns;
+    }
+
+    private static Object column(List<Map<String, @Nullable Object>> rows, Class<?> type, String name) {
+        Object column = Array.newInstance(type, rows.size());
+        for (int row = 0; row < rows.size(); row++) {
+            @Nullable Object value = rows.get(row).get(name);
+            // The JDBC driver does not support arrays of timestamps.
+            Array.set(column, row, value instanceof OffsetDateTime time ? time.toString() : value);
+        }
+        return column;
+    }
+
+    private Outcome<R> outcome(ResultSet row, Q write) throws SQLException {
+        String outcome = row.getString("outcome");
+        if (BUSY.equals(outcome)) {
+            return new Outcome<>(Optional.empty(), null);
+        }
+        try {
+            RefusalReason.throwUnlessOk(outcome);
+            return new Outcome<>(Optional.of(reader.read(row, write)), null);
+        } catch (ServiceFailure e) {
+            return new Outcome<>(Optional.empty(), e);
+        }
+    }
+}

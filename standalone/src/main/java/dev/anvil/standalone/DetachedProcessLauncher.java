@@ -1,0 +1,136 @@
+package dev.anvil.standalone;
+
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.InvokedCommandName;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.standalone.output.ReadyMessage;
+import dev.anvil.standalone.process.SelfLauncher;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Starts this program again without {@code --detach}, in its own session so that it survives the terminal, and shows
+ * its output until it is ready. A small shell script restarts it after a crash.
+ */
+final class DetachedProcessLauncher {
+    private static final long POLL_INTERVAL_MILLIS = 100;
+
+    /** Printed by every JVM that uses the Vector API, including this one. */
+    private static final String INCUBATOR_WARNING = "WARNING: Using incubator modules: jdk.incubator.vector\n";
+
+    private static final String DETACHED_PROPERTY = "anvil.detached";
+
+    private static final String SUPERVISOR_SCRIPT = "supervise.sh";
+
+    /** The exit code of the previous process, set by the supervisor when it restarts the instance. */
+    private static final String LAST_EXIT_VARIABLE = "ANVIL_LAST_EXIT";
+
+    private final DataFolder folder;
+    private final List<String> arguments;
+    private final PrintStream out;
+    private final StringBuilder printed = new StringBuilder();
+
+    DetachedProcessLauncher(DataFolder folder, List<String> arguments, PrintStream out) {
+        this.folder = folder;
+        this.arguments = List.copyOf(arguments);
+        this.out = out;
+    }
+
+    /** Returns whether this process is the detached instance, which has no terminal. */
+    static boolean isDetached() {
+        return Boolean.getBoolean(DETACHED_PROPERTY);
+    }
+
+    /** Returns the exit code of the crashed process that this one replaces, if any. */
+    static Optional<String> lastExit() {
+        return Optional.ofNullable(System.getenv(LAST_EXIT_VARIABLE)).filter(code -> !code.isEmpty());
+    }
+
+    int await() throws IOException, InterruptedException {
+        Files.createDirectories(folder.root());
+        // A file left by a killed start must not signal that this one is ready.
+        Files.deleteIfExists(folder.pid());
+        Files.deleteIfExists(folder.env());
+        Files.deleteIfExists(folder.console());
+        // The output contains the credentials of the first administrator.
+        Path console = Files.createFile(
+                folder.console(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Process process = new ProcessBuilder(command())
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(console.toFile()))
+                .start();
+        try (RandomAccessFile output = new RandomAccessFile(folder.console().toFile(), "r")) {
+            boolean ended = false;
+            // The message with the addresses follows when the console answers.
+            while (!ended && !(Files.exists(folder.pid()) && ReadyMessage.isIn(printed.toString()))) {
+                ended = process.waitFor(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+                printNewOutput(output);
+            }
+            if (ended) {
+                if (process.exitValue() == 0) {
+                    throw new ClientFailure("anvil was stopped before it was ready: see " + folder.console());
+                }
+                return process.exitValue();
+            }
+            printRemainingOutput(process, output);
+        }
+        return 0;
+    }
+
+    /** The file that signals readiness may appear shortly before or after the last lines of output. */
+    private void printRemainingOutput(Process process, RandomAccessFile output)
+            throws IOException, InterruptedException {
+        long before = -1;
+        while (before != output.getFilePointer() && process.isAlive()) {
+            before = output.getFilePointer();
+            boolean _ = process.waitFor(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+            printNewOutput(output);
+        }
+        out.println("Running in the background as process "
+                + Files.readString(folder.pid()).strip() + "; `" + InvokedCommandName.asTyped() + " down --data "
+                + folder
+                + "` stops it.");
+    }
+
+    private void printNewOutput(RandomAccessFile output) throws IOException {
+        byte[] bytes = new byte[(int) (output.length() - output.getFilePointer())];
+        output.readFully(bytes);
+        String text = new String(bytes, StandardCharsets.UTF_8).replace(INCUBATOR_WARNING, "");
+        printed.append(text);
+        out.print(text);
+        out.flush();
+    }
+
+    private static String supervisorScript() throws IOException {
+        try (InputStream script = DetachedProcessLauncher.class.getResourceAsStream(SUPERVISOR_SCRIPT)) {
+            return new String(Objects.requireNonNull(script, SUPERVISOR_SCRIPT).readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private List<String> command() throws IOException {
+        List<String> command = new ArrayList<>(SelfLauncher.inOwnSession());
+        command.addAll(List.of("/bin/sh", "-c", supervisorScript(), "anvil-supervisor", folder.toString()));
+        List<String> options = new ArrayList<>(SelfLauncher.ownJvmOptions());
+        options.add("-D" + DETACHED_PROPERTY + "=true");
+        command.addAll(new SelfLauncher(StandaloneApplication.class)
+                .command(
+                        options,
+                        arguments.stream()
+                                .filter(argument -> !argument.equals(UpCommand.DETACH))
+                                .toList()));
+        return command;
+    }
+}

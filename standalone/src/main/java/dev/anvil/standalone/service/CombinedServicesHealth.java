@@ -1,0 +1,98 @@
+package dev.anvil.standalone.service;
+
+import dev.anvil.runtime.background.BackgroundTaskHealth;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.health.contributor.CompositeHealthContributor;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthContributor;
+import org.springframework.boot.health.contributor.HealthContributors;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.health.registry.HealthContributorRegistry;
+
+/**
+ * Includes the health of the other services in the process and the background tasks of all, so that one port reports
+ * them.
+ */
+final class CombinedServicesHealth implements HealthIndicator {
+    /** The name of the component in {@code /actuator/health}. */
+    static final String NAME = "services";
+
+    private static final String WARNING = "warning";
+    private static final String BACKGROUND_TASKS = "backgroundTasks";
+
+    private final ConcurrentMap<String, RunningService> services;
+    private final Set<String> siblings;
+
+    /**
+     * @param services the services that have started, by name
+     * @param siblings the names of the services except the one that reports this
+     */
+    CombinedServicesHealth(ConcurrentMap<String, RunningService> services, Set<String> siblings) {
+        this.services = services;
+        this.siblings = Set.copyOf(siblings);
+    }
+
+    @Override
+    public Health health() {
+        Health.Builder health = Health.up();
+        for (String name : siblings) {
+            RunningService sibling = services.get(name);
+            Status status = sibling == null ? Status.OUT_OF_SERVICE : status(sibling, name, health);
+            health.withDetail(name, status.getCode());
+            if (!status.equals(Status.UP)) {
+                health.down();
+            }
+        }
+        return health.withDetail(BACKGROUND_TASKS, backgroundTasks()).build();
+    }
+
+    /** The state of each task by the name of its service. */
+    private Map<String, Map<String, Object>> backgroundTasks() {
+        Map<String, Map<String, Object>> tasks = new TreeMap<>();
+        services.forEach((name, service) -> tasks.put(
+                name,
+                service.context().getBean(BackgroundTaskHealth.class).health().getDetails()));
+        return tasks;
+    }
+
+    private static Status status(RunningService sibling, String name, Health.Builder health) {
+        Status worst = Status.UP;
+        for (HealthContributors.Entry entry : sibling.context().getBean(HealthContributorRegistry.class)) {
+            worst = worse(worst, status(entry.contributor(), name + "." + entry.name(), health));
+        }
+        return worst;
+    }
+
+    private static Status status(HealthContributor contributor, String name, Health.Builder health) {
+        return switch (contributor) {
+            case HealthIndicator indicator -> status(indicator.health(), name, health);
+            case CompositeHealthContributor composite ->
+                composite.stream()
+                        .map(entry -> status(entry.contributor(), name, health))
+                        .reduce(Status.UP, CombinedServicesHealth::worse);
+            default -> Status.UP;
+        };
+    }
+
+    /** Warnings of a healthy service are repeated in the health of the process. */
+    private static Status status(@Nullable Health found, String name, Health.Builder health) {
+        if (found == null) {
+            return Status.UNKNOWN;
+        }
+        Object warning = found.getDetails().get(WARNING);
+        if (warning != null) {
+            health.withDetail(name + "." + WARNING, warning);
+        }
+        return found.getStatus();
+    }
+
+    private static Status worse(Status first, Status second) {
+        boolean healthy = first.equals(Status.UP) || first.equals(Status.UNKNOWN);
+        return healthy && !second.equals(Status.UNKNOWN) ? second : first;
+    }
+}

@@ -1,0 +1,104 @@
+package dev.anvil.benchmarks.s3;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class CompareStoresCommandTest {
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private HttpServer store;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void startStore() throws IOException {
+        store = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        store.setExecutor(threads);
+        store.createContext("/", CompareStoresCommandTest::accept);
+        store.start();
+    }
+
+    @AfterEach
+    void stopStore() {
+        store.stop(0);
+        threads.close();
+    }
+
+    private static void accept(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(200, -1);
+        }
+    }
+
+    private Path instance(String name) throws IOException {
+        Path instance = Files.createDirectory(folder.resolve(name));
+        Files.writeString(
+                instance.resolve("anvil.env"),
+                "ANVIL_S3_ENDPOINT='http://127.0.0.1:" + store.getAddress().getPort()
+                        + "'\nAWS_ACCESS_KEY_ID='key'\nAWS_SECRET_ACCESS_KEY='secret'\nAWS_DEFAULT_REGION='here'\n");
+        return instance;
+    }
+
+    private int compare(String path, Path... instances) {
+        return new CommandLine(new CompareStoresCommand(path, "anvil"))
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(
+                        "--data="
+                                + String.join(
+                                        ",",
+                                        java.util.Arrays.stream(instances)
+                                                .map(Path::toString)
+                                                .toList()),
+                        "--workload=head",
+                        "--rounds=1",
+                        "--warm-up=1",
+                        "--duration=1s");
+    }
+
+    @Tag("slow")
+    @Test
+    void printsRatesAndRatiosOfAllStores() throws IOException {
+        assertThat(compare("", instance("ours"), instance("another"))).isZero();
+
+        assertThat(out.toString().lines().toList())
+                .hasSize(3)
+                .satisfies(lines -> assertThat(lines.get(0)).matches("requests per second +ours +another"))
+                .satisfies(lines ->
+                        assertThat(lines.get(1)).matches("head 4KiB, 32 clients +[0-9.]+ +[0-9.]+ \\( *[0-9.]+\\)"));
+        assertThat(err.toString()).contains("warming up: another, pass 1").doesNotContain("pass 2");
+        assertThat(folder).isDirectoryNotContaining("glob:**/anvil-bench-*");
+    }
+
+    @Test
+    void reportsAStoreThatDoesNotStart() throws IOException {
+        Path programs = Files.createDirectory(folder.resolve("bin"));
+        Path minio = Files.writeString(programs.resolve("minio"), "#!/bin/sh\necho no such option\nexit 1\n");
+        assertThat(minio.toFile().setExecutable(true)).isTrue();
+
+        assertThat(compare(programs + ":/usr/bin:/bin", instance("ours"))).isNotZero();
+
+        assertThat(err.toString()).contains("minio does not start: no such option");
+        assertThat(folder).isDirectoryNotContaining("glob:**/anvil-bench-*");
+    }
+}
