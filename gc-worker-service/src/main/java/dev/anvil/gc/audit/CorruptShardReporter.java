@@ -40,11 +40,11 @@ final class CorruptShardReporter {
     CorruptShardReporter(
             ShardPlacementClient placements,
             ShardDamageClient damageClient,
-            Supplier<Set<DriveId>> assignedDrives,
+            Supplier<Set<DriveId>> driveToWorkerAssignment,
             InstantSource clock) {
         this.placements = placements;
         this.damageClient = damageClient;
-        this.ownDrives = assignedDrives;
+        this.ownDrives = driveToWorkerAssignment;
         this.clock = clock;
     }
 
