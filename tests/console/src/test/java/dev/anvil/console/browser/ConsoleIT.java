@@ -59,12 +59,16 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** The main journeys through the console, with a browser and a real store. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleIT {
     /** Slow machines need more than the default. */
     private static final double TIMEOUT_MILLIS = 30_000;
@@ -253,7 +257,9 @@ class ConsoleIT {
         assertThat(violations(page.url(), accessibility())).isEmpty();
     }
 
+    /** The link expires, so this test is the first. */
     @Test
+    @Order(1)
     void linkPrintedAtTheStartSignsInOnce() throws IOException {
         page.navigate(store.link());
         assertThat(heading("Home")).isVisible();
@@ -871,6 +877,8 @@ class ConsoleIT {
     void sliderMovesBetweenThePastAndThePresent() {
         createPlainBucket("slid", "a.txt");
         Locator slider = page.getByRole(AriaRole.SLIDER);
+        // The script of the slider is loaded after the page.
+        assertThat(slider).hasAttribute("aria-valuetext", "Now");
         slider.press("Home");
         assertThat(page.getByText("You are looking at the past")).isVisible();
         assertThat(slider).hasAttribute("aria-valuetext", Pattern.compile("ago"));
@@ -1042,7 +1050,7 @@ class ConsoleIT {
 
         context.clearCookies();
         signIn(objectReader.get(0), objectReader.get(1));
-        assertThat(heading("No buckets yet")).isVisible();
+        assertThat(link("read-only")).hasCount(0);
         assertNoChanges();
         page.navigate("/buckets/read-only/object?key=q3.txt");
         assertThat(content().locator("pre")).hasText("fine");
