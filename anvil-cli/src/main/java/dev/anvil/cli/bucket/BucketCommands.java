@@ -3,8 +3,8 @@ package dev.anvil.cli.bucket;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.history.BranchCommands;
+import dev.anvil.cli.history.BucketDiffCommand;
 import dev.anvil.cli.history.BucketHistoryCommand;
-import dev.anvil.cli.history.DiffCommand;
 import dev.anvil.cli.history.MergeCommand;
 import dev.anvil.cli.history.RestoreCommand;
 import dev.anvil.cli.history.SnapshotCommands;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
             BucketHistoryCommand.class,
             SnapshotCommands.class,
             BranchCommands.class,
-            DiffCommand.class,
+            BucketDiffCommand.class,
             MergeCommand.class
         },
         modelTransformer = BucketCommands.BasicCommandsFirst.class)

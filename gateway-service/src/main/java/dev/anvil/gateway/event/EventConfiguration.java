@@ -1,7 +1,7 @@
 package dev.anvil.gateway.event;
 
-import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSettingCache;
+import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.tls.TrustedAuthorities;
@@ -18,7 +18,7 @@ class EventConfiguration {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     @Bean
-    SettingType<?> webhookSettingType() {
+    StoredSettingSchema<?> webhookSettingType() {
         return Webhooks.TYPE;
     }
 

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.event;
 
 import dev.anvil.gateway.event.EventSettings.Webhook;
-import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSettingCache;
+import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The webhooks that notification configurations can refer to. Variables take precedence over stored settings. */
 public final class Webhooks {
-    static final SettingType<Webhook> TYPE = new SettingType<>(
+    static final StoredSettingSchema<Webhook> TYPE = new StoredSettingSchema<>(
             "webhook",
             true,
             "ANVIL_EVENTS_WEBHOOKS_n_",

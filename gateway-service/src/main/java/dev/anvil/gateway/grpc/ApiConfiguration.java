@@ -10,8 +10,8 @@ import dev.anvil.gateway.quota.QuotaGuard;
 import dev.anvil.gateway.replication.TargetBucketPreparer;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.object.ObjectLookup;
-import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSettingCache;
+import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.membership.MembershipLink;
@@ -75,7 +75,7 @@ class ApiConfiguration {
             TenantIamClient actions,
             IdentityImporter importer,
             ProviderDiagnostics diagnostics,
-            List<SettingType<?>> settingTypes,
+            List<StoredSettingSchema<?>> settingTypes,
             StoredSettingCache storedSettings,
             TargetBucketPreparer targetBuckets) {
 

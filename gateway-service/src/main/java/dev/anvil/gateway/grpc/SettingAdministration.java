@@ -1,8 +1,8 @@
 package dev.anvil.gateway.grpc;
 
-import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
+import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.metadata.v1.DeleteSettingRequest;
 import dev.anvil.metadata.v1.DeleteSettingResponse;
 import dev.anvil.metadata.v1.ListSettingsRequest;
@@ -24,21 +24,24 @@ final class SettingAdministration {
     /** The scheme and the host. The user, the path and the query of a webhook often contain its secret. */
     private static final Pattern ORIGIN = Pattern.compile("^(\\w+://)(?:[^/?#]*@)?([^/?#]*).*");
 
-    private final List<SettingType<?>> types;
+    private final List<StoredSettingSchema<?>> types;
     private final StoredSettingCache settings;
 
-    SettingAdministration(List<SettingType<?>> types, StoredSettingCache settings) {
+    SettingAdministration(List<StoredSettingSchema<?>> types, StoredSettingCache settings) {
         this.types = List.copyOf(types);
         this.settings = settings;
     }
 
     Setting put(PutSettingRequest request, AdminBackendClients backends) {
         Setting setting = request.getSetting();
-        SettingType<?> type = typeOf(setting)
+        StoredSettingSchema<?> type = typeOf(setting)
                 .orElseThrow(() -> ServiceFailure.invalid("unknown setting '" + setting.getName() + "': give one of "
                         + String.join(
                                 ", ",
-                                types.stream().map(SettingType::usage).sorted().toList())));
+                                types.stream()
+                                        .map(StoredSettingSchema::usage)
+                                        .sorted()
+                                        .toList())));
         if (setting.getFieldsMap().containsValue(HIDDEN)) {
             throw ServiceFailure.invalid("a field has the value " + HIDDEN + " of a listing: give the secret itself");
         }
@@ -68,7 +71,7 @@ final class SettingAdministration {
 
     /** Also hides the fields that only a later release knows. */
     Setting withoutSecrets(Setting setting, AdminRole role) {
-        Optional<SettingType<?>> type = typeOf(setting);
+        Optional<StoredSettingSchema<?>> type = typeOf(setting);
         Setting.Builder shown = setting.toBuilder();
         for (String field : setting.getFieldsMap().keySet()) {
             if (type.filter(known ->
@@ -83,7 +86,7 @@ final class SettingAdministration {
         return shown.build();
     }
 
-    private Optional<SettingType<?>> typeOf(Setting setting) {
+    private Optional<StoredSettingSchema<?>> typeOf(Setting setting) {
         String name = stored(setting).type();
         return types.stream().filter(type -> type.name().equals(name)).findFirst();
     }

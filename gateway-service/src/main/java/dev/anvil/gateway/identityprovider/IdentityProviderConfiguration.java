@@ -1,8 +1,8 @@
 package dev.anvil.gateway.identityprovider;
 
 import com.github.benmanes.caffeine.cache.Ticker;
-import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSettingCache;
+import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -55,12 +55,12 @@ class IdentityProviderConfiguration {
     }
 
     @Bean
-    SettingType<?> openIdSettingType() {
+    StoredSettingSchema<?> openIdSettingType() {
         return SignInMethods.OPENID;
     }
 
     @Bean
-    SettingType<?> ldapSettingType(SignInMethods methods) {
+    StoredSettingSchema<?> ldapSettingType(SignInMethods methods) {
         return methods.ldapType();
     }
 }

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.identityprovider;
 
-import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
+import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * for the same issuer, and for the directory.
  */
 public final class SignInMethods {
-    static final SettingType<SignInProviderSettings> OPENID = new SettingType<>(
+    static final StoredSettingSchema<SignInProviderSettings> OPENID = new StoredSettingSchema<>(
             "openid",
             true,
             "ANVIL_IDENTITY_PROVIDERS_n_",
@@ -27,7 +27,7 @@ public final class SignInMethods {
 
     private final IdentitySettings variables;
     private final LdapDirectory directoryOfVariables;
-    private final SettingType<LdapDirectory> ldapType;
+    private final StoredSettingSchema<LdapDirectory> ldapType;
     private final Supplier<List<SignInProviderSettings>> storedProviders;
     private final Supplier<List<LdapDirectory>> storedDirectory;
 
@@ -36,7 +36,7 @@ public final class SignInMethods {
             IdentitySettings variables, StoredSettingCache stored, Function<LdapSettings, LdapDirectory> directories) {
         this.variables = variables;
         this.directoryOfVariables = directories.apply(variables.ldap());
-        this.ldapType = new SettingType<>(
+        this.ldapType = new StoredSettingSchema<>(
                 "ldap",
                 false,
                 "ANVIL_IDENTITY_LDAP_",
@@ -81,7 +81,7 @@ public final class SignInMethods {
                 setting.field("admins"));
     }
 
-    SettingType<?> ldapType() {
+    StoredSettingSchema<?> ldapType() {
         return ldapType;
     }
 

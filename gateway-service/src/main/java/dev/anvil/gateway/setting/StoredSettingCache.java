@@ -64,16 +64,16 @@ public final class StoredSettingCache {
     }
 
     /** Returns a view of the settings of a type. They are parsed again only after a change of one of them. */
-    public <T> Supplier<List<T>> of(SettingType<T> type) {
+    public <T> Supplier<List<T>> of(StoredSettingSchema<T> type) {
         return new Parsed<>(type);
     }
 
     private final class Parsed<T> implements Supplier<List<T>> {
-        private final SettingType<T> type;
+        private final StoredSettingSchema<T> type;
         private List<StoredSetting> stored = List.of();
         private List<T> parsed = List.of();
 
-        Parsed(SettingType<T> type) {
+        Parsed(StoredSettingSchema<T> type) {
             this.type = type;
         }
 

@@ -3,9 +3,9 @@ package dev.anvil.gateway.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.benmanes.caffeine.cache.Ticker;
-import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
+import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.metadata.v1.Setting;
 import dev.anvil.model.AdminRole;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class SettingAdministrationTest {
     private final SettingAdministration administration = new SettingAdministration(
-            List.of(new SettingType<>(
+            List.of(new StoredSettingSchema<>(
                     "webhook", true, "", List.of("url", "token"), Set.of("token"), StoredSetting::id)),
             new StoredSettingCache(List::of, Ticker.systemTicker()));
 

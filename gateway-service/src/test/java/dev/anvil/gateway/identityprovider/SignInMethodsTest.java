@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.benmanes.caffeine.cache.Ticker;
-import dev.anvil.gateway.setting.SettingType;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
+import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.util.HashMap;
 import java.util.List;
@@ -81,7 +81,7 @@ class SignInMethodsTest {
             ldap       | url=ldaps://a.example bind-dn=uid={} roles=staff            | roles is 'staff'
             """)
     void invalidSettingIsRefusedWithTheNameOfTheField(String name, String fields, String message) {
-        SettingType<?> type = name.startsWith("ldap") ? methods("").ldapType() : SignInMethods.OPENID;
+        StoredSettingSchema<?> type = name.startsWith("ldap") ? methods("").ldapType() : SignInMethods.OPENID;
         assertThatThrownBy(() -> type.parse(setting(name, fields)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class StoredSettingCacheTest {
-    private static final SettingType<String> TYPE =
-            new SettingType<>("hook", true, "HOOK_", List.of("url"), Set.of(), setting -> setting.field("url"));
+    private static final StoredSettingSchema<String> TYPE =
+            new StoredSettingSchema<>("hook", true, "HOOK_", List.of("url"), Set.of(), setting -> setting.field("url"));
 
     private final List<StoredSetting> catalogue = new ArrayList<>(List.of(hook("a", "url", "first")));
     private int reads;

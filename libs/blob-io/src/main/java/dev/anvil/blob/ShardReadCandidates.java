@@ -1,6 +1,6 @@
 package dev.anvil.blob;
 
-import dev.anvil.erasure.UnitPositions;
+import dev.anvil.erasure.UnitPositionSet;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ShardPlacement;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ final class ShardReadCandidates {
     ShardReadCandidates(
             BlobIoComponents context,
             BlobLayout blob,
-            UnitPositions excluded,
+            UnitPositionSet excluded,
             Consumer<ShardReadState.Arrival> arrivals) {
         for (int slot = 0; slot < blob.scheme().shards(); slot++) {
             ShardPlacement shard = blob.shards().get(slot);
@@ -37,7 +37,7 @@ final class ShardReadCandidates {
     }
 
     /** Returns the preferred sources at these positions. */
-    List<ShardReadState> preferred(UnitPositions slots) {
+    List<ShardReadState> preferred(UnitPositionSet slots) {
         return preferred.stream()
                 .filter(source -> slots.contains(source.slot()))
                 .toList();
@@ -52,8 +52,8 @@ final class ShardReadCandidates {
         return reserves;
     }
 
-    UnitPositions active() {
-        UnitPositions active = UnitPositions.NONE;
+    UnitPositionSet active() {
+        UnitPositionSet active = UnitPositionSet.NONE;
         for (ShardReadState source : all) {
             active = source.isActive() ? active.with(source.slot()) : active;
         }
@@ -61,8 +61,8 @@ final class ShardReadCandidates {
     }
 
     /** Returns the positions whose unit of the stripe has arrived. */
-    UnitPositions received(int stripe) {
-        UnitPositions received = UnitPositions.NONE;
+    UnitPositionSet received(int stripe) {
+        UnitPositionSet received = UnitPositionSet.NONE;
         for (ShardReadState source : all) {
             received = source.isActive() && source.has(stripe) ? received.with(source.slot()) : received;
         }

@@ -1,7 +1,7 @@
 package dev.anvil.blob;
 
 import dev.anvil.blob.BlobIoStatistics.Event;
-import dev.anvil.erasure.UnitPositions;
+import dev.anvil.erasure.UnitPositionSet;
 import dev.anvil.model.BlobLayout;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class StripeReader implements AutoCloseable {
     private final BlobIoComponents context;
     private final BlobLayout blob;
     private final StripeLayout stripes;
-    private final UnitPositions wanted;
+    private final UnitPositionSet wanted;
     private final DamageListener listener;
     private final int end;
     private final ShardReadCandidates sources;
@@ -47,8 +47,8 @@ final class StripeReader implements AutoCloseable {
             BlobLayout blob,
             int firstStripe,
             int end,
-            UnitPositions wanted,
-            UnitPositions excluded,
+            UnitPositionSet wanted,
+            UnitPositionSet excluded,
             DamageListener listener) {
         this.context = context;
         this.blob = blob;
@@ -196,7 +196,7 @@ final class StripeReader implements AutoCloseable {
         }
     }
 
-    private boolean isComplete(UnitPositions slots) {
+    private boolean isComplete(UnitPositionSet slots) {
         return slots.size() >= blob.scheme().data() || (!wanted.isEmpty() && slots.containsAll(wanted));
     }
 
@@ -247,8 +247,8 @@ final class StripeReader implements AutoCloseable {
 
     /** Takes the units of a complete stripe and cancels the sources that were not needed. */
     private Stripe collect(int stripe) {
-        UnitPositions present = sources.received(stripe);
-        UnitPositions used = !wanted.isEmpty() && present.containsAll(wanted)
+        UnitPositionSet present = sources.received(stripe);
+        UnitPositionSet used = !wanted.isEmpty() && present.containsAll(wanted)
                 ? wanted
                 : first(present, blob.scheme().data());
         Stripe result = new Stripe(stripe, blob.scheme().shards(), used, stripes.unitLength(stripe), this::lease);
@@ -270,8 +270,8 @@ final class StripeReader implements AutoCloseable {
         return result;
     }
 
-    private static UnitPositions first(UnitPositions set, int count) {
-        UnitPositions first = UnitPositions.NONE;
+    private static UnitPositionSet first(UnitPositionSet set, int count) {
+        UnitPositionSet first = UnitPositionSet.NONE;
         for (int position : set.positions()) {
             first = first.size() < count ? first.with(position) : first;
         }

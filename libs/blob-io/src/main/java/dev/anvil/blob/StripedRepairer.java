@@ -3,7 +3,7 @@ package dev.anvil.blob;
 import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.erasure.ErasureCoder;
 import dev.anvil.erasure.UnitBuffer;
-import dev.anvil.erasure.UnitPositions;
+import dev.anvil.erasure.UnitPositionSet;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
@@ -26,20 +26,20 @@ final class StripedRepairer implements BlobRepairer {
 
     @Override
     public ShardPlacement rebuild(BlobLayout blob, int slot, DriveId target, DamageListener damage) {
-        return write(blob, slot, target, UnitPositions.NONE, UnitPositions.of(slot), damage);
+        return write(blob, slot, target, UnitPositionSet.NONE, UnitPositionSet.of(slot), damage);
     }
 
     @Override
     public ShardPlacement move(BlobLayout blob, int slot, DriveId target, DamageListener damage) {
-        return write(blob, slot, target, UnitPositions.of(slot), UnitPositions.NONE, damage);
+        return write(blob, slot, target, UnitPositionSet.of(slot), UnitPositionSet.NONE, damage);
     }
 
     private ShardPlacement write(
             BlobLayout blob,
             int slot,
             DriveId target,
-            UnitPositions wanted,
-            UnitPositions excluded,
+            UnitPositionSet wanted,
+            UnitPositionSet excluded,
             DamageListener damage) {
         if (slot >= blob.scheme().shards()) {
             throw new IllegalArgumentException("blob " + blob.blob() + " of " + blob.scheme() + " has no slot " + slot);
@@ -70,7 +70,7 @@ final class StripedRepairer implements BlobRepairer {
     private CompletableFuture<Void> copyInto(ShardWriter writer, BlobLayout blob, int slot, StripeReader source) {
         ErasureCoder coder =
                 context.coding().coder(blob.scheme().data(), blob.scheme().parity());
-        UnitPositions lost = UnitPositions.of(slot);
+        UnitPositionSet lost = UnitPositionSet.of(slot);
         while (source.hasNext()) {
             Stripe stripe = source.next();
             if (!stripe.present().contains(slot)) {

@@ -21,7 +21,7 @@ public sealed interface ErasureCoder permits PlainCopyCoder, MatrixCoder {
      *
      * @throws IllegalArgumentException if fewer than {@code dataUnits} units are present
      */
-    void reconstruct(UnitBuffer[] stripe, UnitPositions present, UnitPositions wanted, int length);
+    void reconstruct(UnitBuffer[] stripe, UnitPositionSet present, UnitPositionSet wanted, int length);
 
     default int units() {
         return dataUnits() + parityUnits();

@@ -146,8 +146,8 @@ public final class ErasureCoderFactory {
         }
         UnitBuffer[] data = Arrays.copyOfRange(stripe, 0, dataUnits);
         UnitBuffer[] parity = Arrays.copyOfRange(stripe, dataUnits, stripe.length);
-        UnitPositions lost = UnitPositions.first(Math.min(parityUnits, dataUnits));
-        UnitPositions present = UnitPositions.first(stripe.length).minus(lost);
+        UnitPositionSet lost = UnitPositionSet.first(Math.min(parityUnits, dataUnits));
+        UnitPositionSet present = UnitPositionSet.first(stripe.length).minus(lost);
         long start = System.nanoTime();
         for (int round = 0; round < kernel.warmUpRounds(); round++) {
             coder.encode(data, parity, WARM_UP_LENGTH);

@@ -8,7 +8,7 @@ final class MatrixCoder implements ErasureCoder {
     /** The same pattern of missing units repeats while a drive is unavailable. 10+4 has 1,470 patterns. */
     private static final int MAX_CACHED_PRODUCTS = 2048;
 
-    private record Pattern(UnitPositions sources, UnitPositions wanted) {}
+    private record Pattern(UnitPositionSet sources, UnitPositionSet wanted) {}
 
     private final CodingKernel kernel;
     private final int dataUnits;
@@ -22,8 +22,8 @@ final class MatrixCoder implements ErasureCoder {
         this.dataUnits = dataUnits;
         this.parityUnits = parityUnits;
         this.generator = Matrix.cauchy(dataUnits, parityUnits);
-        this.encoding = kernel.prepare(generator.selectRows(UnitPositions.first(units())
-                .minus(UnitPositions.first(dataUnits))
+        this.encoding = kernel.prepare(generator.selectRows(UnitPositionSet.first(units())
+                .minus(UnitPositionSet.first(dataUnits))
                 .positions()));
     }
 
@@ -46,12 +46,12 @@ final class MatrixCoder implements ErasureCoder {
     }
 
     @Override
-    public void reconstruct(UnitBuffer[] stripe, UnitPositions present, UnitPositions wanted, int length) {
+    public void reconstruct(UnitBuffer[] stripe, UnitPositionSet present, UnitPositionSet wanted, int length) {
         StripeBoundsCheck.checkReconstruct(this, stripe, present, wanted, length);
         if (length == 0 || wanted.isEmpty()) {
             return;
         }
-        UnitPositions sources = firstOf(present, dataUnits);
+        UnitPositionSet sources = firstOf(present, dataUnits);
         reconstruction(new Pattern(sources, wanted)).apply(select(stripe, sources), select(stripe, wanted), length);
     }
 
@@ -70,15 +70,15 @@ final class MatrixCoder implements ErasureCoder {
         return prepared;
     }
 
-    private static UnitPositions firstOf(UnitPositions set, int count) {
-        UnitPositions first = set;
+    private static UnitPositionSet firstOf(UnitPositionSet set, int count) {
+        UnitPositionSet first = set;
         for (int surplus = set.size() - count; surplus > 0; surplus--) {
-            first = new UnitPositions(first.bits() & ~Integer.highestOneBit(first.bits()));
+            first = new UnitPositionSet(first.bits() & ~Integer.highestOneBit(first.bits()));
         }
         return first;
     }
 
-    private static UnitBuffer[] select(UnitBuffer[] stripe, UnitPositions set) {
+    private static UnitBuffer[] select(UnitBuffer[] stripe, UnitPositionSet set) {
         int[] positions = set.positions();
         UnitBuffer[] selected = new UnitBuffer[positions.length];
         for (int i = 0; i < positions.length; i++) {

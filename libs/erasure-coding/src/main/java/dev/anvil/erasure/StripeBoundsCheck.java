@@ -28,12 +28,12 @@ final class StripeBoundsCheck {
     }
 
     static void checkReconstruct(
-            ErasureCoder coder, UnitBuffer[] stripe, UnitPositions present, UnitPositions wanted, int length) {
+            ErasureCoder coder, UnitBuffer[] stripe, UnitPositionSet present, UnitPositionSet wanted, int length) {
         if (stripe.length != coder.units()) {
             throw new IllegalArgumentException(stripe.length + " units given to a coder of " + coder.units());
         }
         checkLength(length);
-        UnitPositions all = UnitPositions.first(coder.units());
+        UnitPositionSet all = UnitPositionSet.first(coder.units());
         if (!all.containsAll(present) || !all.containsAll(wanted)) {
             throw new IllegalArgumentException("positions beyond the stripe's " + coder.units() + " units");
         }
@@ -44,7 +44,7 @@ final class StripeBoundsCheck {
             throw new IllegalArgumentException(
                     present.size() + " units are present, but " + coder.dataUnits() + " are needed to reconstruct");
         }
-        for (int position : new UnitPositions(present.bits() | wanted.bits()).positions()) {
+        for (int position : new UnitPositionSet(present.bits() | wanted.bits()).positions()) {
             checkUnit(stripe[position], length);
         }
     }

@@ -76,7 +76,7 @@ final class ErasureCoderTest {
                 all().stream().map(coding -> coding.coder(scheme[0], scheme[1])).toList();
         ErasureCoder first = coders.getFirst();
         for (int bits = 1; bits < 1 << first.units(); bits++) {
-            UnitPositions lost = new UnitPositions(bits);
+            UnitPositionSet lost = new UnitPositionSet(bits);
             if (lost.size() > first.parityUnits()) {
                 continue;
             }
@@ -85,7 +85,7 @@ final class ErasureCoderTest {
             for (ErasureCoder coder : coders) {
                 Stripe damaged = whole.without(lost, random);
                 coder.reconstruct(
-                        damaged.units, UnitPositions.first(coder.units()).minus(lost), lost, length);
+                        damaged.units, UnitPositionSet.first(coder.units()).minus(lost), lost, length);
                 for (int position = 0; position < coder.units(); position++) {
                     assertThat(damaged.get(position))
                             .as("seed %d lost %s position %d", seed, lost, position)
@@ -111,7 +111,7 @@ final class ErasureCoderTest {
         coder.encode(Arrays.copyOfRange(units, 0, 4), Arrays.copyOfRange(units, 4, 6), length);
         byte[] expected = stripe.clone();
         Arrays.fill(stripe, length, 3 * length, (byte) 0);
-        coder.reconstruct(units, UnitPositions.of(0, 3, 4, 5), UnitPositions.of(1, 2), length);
+        coder.reconstruct(units, UnitPositionSet.of(0, 3, 4, 5), UnitPositionSet.of(1, 2), length);
         assertThat(stripe).isEqualTo(expected);
     }
 
@@ -126,11 +126,11 @@ final class ErasureCoderTest {
         assertThatThrownBy(() -> coder.encode(data, parity, -1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> coder.encode(data, parity, 300)).isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(() -> coder.encode(new UnitBuffer[4], parity, 1)).isInstanceOf(NullPointerException.class);
-        assertThatThrownBy(() -> coder.reconstruct(stripe, UnitPositions.of(0, 1, 2), UnitPositions.of(3), 100))
+        assertThatThrownBy(() -> coder.reconstruct(stripe, UnitPositionSet.of(0, 1, 2), UnitPositionSet.of(3), 100))
                 .hasMessageContaining("3 units are present, but 4 are needed");
-        assertThatThrownBy(() -> coder.reconstruct(stripe, UnitPositions.first(5), UnitPositions.of(4), 100))
+        assertThatThrownBy(() -> coder.reconstruct(stripe, UnitPositionSet.first(5), UnitPositionSet.of(4), 100))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> coder.reconstruct(stripe, UnitPositions.first(5), UnitPositions.of(7), 100))
+        assertThatThrownBy(() -> coder.reconstruct(stripe, UnitPositionSet.first(5), UnitPositionSet.of(7), 100))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new UnitBuffer(new byte[3], 4)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> coding.coder(0, 2)).isInstanceOf(IllegalArgumentException.class);
@@ -144,7 +144,7 @@ final class ErasureCoderTest {
     void emptyStripeIsAccepted(ErasureCoderFactory coding) {
         ErasureCoder coder = coding.coder(4, 2);
         Stripe stripe = Stripe.encoded(coder, 0, new Random(1));
-        coder.reconstruct(stripe.units, UnitPositions.first(4), UnitPositions.of(4, 5), 0);
+        coder.reconstruct(stripe.units, UnitPositionSet.first(4), UnitPositionSet.of(4, 5), 0);
         assertThat(stripe.fencesIntact()).isTrue();
     }
 

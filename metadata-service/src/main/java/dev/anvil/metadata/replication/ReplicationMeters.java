@@ -10,10 +10,10 @@ import org.springframework.context.annotation.Bean;
 /** The delay of the replication, from the last update. */
 @RegionalComponent
 final class ReplicationMeters {
-    private final UnreplicatedVersions versions;
+    private final VersionReplicationQueue versions;
     private volatile Duration delay = Duration.ZERO;
 
-    ReplicationMeters(UnreplicatedVersions versions, MeterRegistry registry) {
+    ReplicationMeters(VersionReplicationQueue versions, MeterRegistry registry) {
         this.versions = versions;
         Gauge.builder("anvil.replication.delay", () -> delay.toMillis() / 1000.0)
                 .description("The age of the oldest version of the region that is still to be copied to another store")

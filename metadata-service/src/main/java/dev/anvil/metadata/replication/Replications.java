@@ -37,7 +37,7 @@ public final class Replications {
     private final Buckets buckets;
     private final SecretEncryptor encryptor;
     private final RegionName ownRegion;
-    private final Optional<UnreplicatedVersions> versions;
+    private final Optional<VersionReplicationQueue> versions;
 
     Replications(
             @Global JdbcClient jdbc,
@@ -45,7 +45,7 @@ public final class Replications {
             Buckets buckets,
             SecretEncryptor encryptor,
             RegionName ownRegion,
-            Optional<UnreplicatedVersions> versions) {
+            Optional<VersionReplicationQueue> versions) {
         this.jdbc = jdbc;
         this.transactions = transactions;
         this.buckets = buckets;
@@ -168,7 +168,7 @@ public final class Replications {
                 .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the bucket is not replicated"));
     }
 
-    private UnreplicatedVersions versionsOf(RegionName region) {
+    private VersionReplicationQueue versionsOf(RegionName region) {
         return versions.filter(_ -> region.equals(ownRegion))
                 .orElseThrow(() -> ServiceFailure.invalid(
                         "the bucket is in region '" + region + "': use the administration API of that region"));

@@ -13,7 +13,7 @@ import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.LongPoll;
 import dev.anvil.metadata.replication.Replication;
 import dev.anvil.metadata.replication.Replications;
-import dev.anvil.metadata.replication.UnreplicatedVersions;
+import dev.anvil.metadata.replication.VersionReplicationQueue;
 import dev.anvil.metadata.v1.DeleteReplicationRequest;
 import dev.anvil.metadata.v1.DeleteReplicationResponse;
 import dev.anvil.metadata.v1.ExtendVersionLeasesRequest;
@@ -40,13 +40,13 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
     private static final int MAX_PAGE = 1_000;
 
     private final Replications replications;
-    private final Optional<UnreplicatedVersions> versions;
+    private final Optional<VersionReplicationQueue> versions;
     private final ShutdownSignal shutdown;
     private final AuditLog audit;
 
     ReplicationCatalogueService(
             Replications replications,
-            Optional<UnreplicatedVersions> versions,
+            Optional<VersionReplicationQueue> versions,
             ShutdownSignal shutdown,
             AuditLog audit) {
         super(ReplicationCatalogueGrpc.getServiceDescriptor());
@@ -94,10 +94,10 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
 
     LeaseVersionsResponse leaseVersions(LeaseVersionsRequest request) throws InterruptedException {
         Context call = Context.current();
-        Duration wait = RequestedDuration.ofMillis(request.getWaitMillis(), UnreplicatedVersions.MAX_WAIT);
+        Duration wait = RequestedDuration.ofMillis(request.getWaitMillis(), VersionReplicationQueue.MAX_WAIT);
         List<UnreplicatedVersion> leased = versions()
                 .lease(
-                        ClampedPageSize.of(request.getLimit(), UnreplicatedVersions.MAX_LEASES),
+                        ClampedPageSize.of(request.getLimit(), VersionReplicationQueue.MAX_LEASES),
                         lease(request.getLeaseSeconds()),
                         new LongPoll(wait, () -> !call.isCancelled() && !shutdown.isShuttingDown()));
         LeaseVersionsResponse.Builder response = LeaseVersionsResponse.newBuilder();
@@ -106,9 +106,9 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
     }
 
     ExtendVersionLeasesResponse extendVersionLeases(ExtendVersionLeasesRequest request) {
-        if (request.getVersionsCount() > UnreplicatedVersions.MAX_LEASES) {
+        if (request.getVersionsCount() > VersionReplicationQueue.MAX_LEASES) {
             throw ServiceFailure.invalid(
-                    "at most " + UnreplicatedVersions.MAX_LEASES + " versions are allowed per request");
+                    "at most " + VersionReplicationQueue.MAX_LEASES + " versions are allowed per request");
         }
         versions()
                 .extend(
@@ -135,7 +135,7 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
         return response.build();
     }
 
-    private UnreplicatedVersions versions() {
+    private VersionReplicationQueue versions() {
         return versions.orElseThrow(
                 () -> ServiceFailure.invalid("this metadata service has no regional database: use another one"));
     }
@@ -160,6 +160,6 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
     }
 
     private static Duration lease(int seconds) {
-        return RequestedDuration.ofSeconds(seconds, UnreplicatedVersions.MAX_LEASE);
+        return RequestedDuration.ofSeconds(seconds, VersionReplicationQueue.MAX_LEASE);
     }
 }

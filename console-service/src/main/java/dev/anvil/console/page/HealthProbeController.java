@@ -5,7 +5,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Answers probes at the paths that all services have. The console is ready as soon as it listens. */
 @RestController
-final class HealthController {
+final class HealthProbeController {
     @GetMapping(
             path = {"/actuator/health/readiness", "/actuator/health/liveness"},
             produces = "application/json")

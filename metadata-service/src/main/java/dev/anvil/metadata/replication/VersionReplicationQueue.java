@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The versions of the region that are still to be copied to other stores. */
 @RegionalComponent
-public final class UnreplicatedVersions {
+public final class VersionReplicationQueue {
     public static final int MAX_LEASES = 100;
     public static final int MAX_COUNT = 100_000;
     public static final Duration MAX_WAIT = Duration.ofSeconds(20);
@@ -42,7 +42,7 @@ public final class UnreplicatedVersions {
 
     private final RegionalDatabase database;
 
-    public UnreplicatedVersions(RegionalDatabase database) {
+    public VersionReplicationQueue(RegionalDatabase database) {
         this.database = database;
     }
 

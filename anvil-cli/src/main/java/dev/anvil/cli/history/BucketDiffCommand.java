@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "  anvil bucket diff photos photos-test",
             "  anvil bucket diff 'photos@2h ago' photos --prefix 2026/"
         })
-public final class DiffCommand implements Callable<Integer> {
+public final class BucketDiffCommand implements Callable<Integer> {
     @Mixin
     private final HistoryCommandMixin history = new HistoryCommandMixin();
 

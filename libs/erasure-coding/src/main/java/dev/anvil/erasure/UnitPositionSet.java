@@ -1,11 +1,11 @@
 package dev.anvil.erasure;
 
 /** A set of positions in a stripe. */
-public record UnitPositions(int bits) {
-    public static final UnitPositions NONE = new UnitPositions(0);
+public record UnitPositionSet(int bits) {
+    public static final UnitPositionSet NONE = new UnitPositionSet(0);
 
-    public static UnitPositions of(int... positions) {
-        UnitPositions set = NONE;
+    public static UnitPositionSet of(int... positions) {
+        UnitPositionSet set = NONE;
         for (int position : positions) {
             set = set.with(position);
         }
@@ -13,26 +13,26 @@ public record UnitPositions(int bits) {
     }
 
     /** Returns the positions {@code 0 .. count - 1}. */
-    public static UnitPositions first(int count) {
+    public static UnitPositionSet first(int count) {
         if (count < 0 || count > ErasureCoder.MAX_UNITS) {
             throw new IllegalArgumentException("a stripe has 0 to " + ErasureCoder.MAX_UNITS + " units, not " + count);
         }
-        return new UnitPositions(count == 32 ? -1 : (1 << count) - 1);
+        return new UnitPositionSet(count == 32 ? -1 : (1 << count) - 1);
     }
 
-    public UnitPositions with(int position) {
-        return new UnitPositions(bits | bit(position));
+    public UnitPositionSet with(int position) {
+        return new UnitPositionSet(bits | bit(position));
     }
 
-    public UnitPositions minus(UnitPositions others) {
-        return new UnitPositions(bits & ~others.bits);
+    public UnitPositionSet minus(UnitPositionSet others) {
+        return new UnitPositionSet(bits & ~others.bits);
     }
 
     public boolean contains(int position) {
         return (bits & bit(position)) != 0;
     }
 
-    public boolean containsAll(UnitPositions others) {
+    public boolean containsAll(UnitPositionSet others) {
         return (others.bits & ~bits) == 0;
     }
 

@@ -48,11 +48,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-final class UnreplicatedVersionsIT {
+final class VersionReplicationQueueIT {
     private static final RegionalCatalogue CATALOGUE = new RegionalCatalogue();
     private static final Duration LEASE = Duration.ofMinutes(1);
 
-    private final UnreplicatedVersions versions = new UnreplicatedVersions(CATALOGUE.database);
+    private final VersionReplicationQueue versions = new VersionReplicationQueue(CATALOGUE.database);
     private final BucketId bucket = CATALOGUE.bucket(Versioning.ENABLED);
 
     @AfterEach

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param secrets the fields that are never shown
  * @param parser throws {@link InvalidSettingException}
  */
-public record SettingType<T>(
+public record StoredSettingSchema<T>(
         String name,
         boolean multiple,
         String variablePrefix,
@@ -26,7 +26,7 @@ public record SettingType<T>(
         Function<StoredSetting, T> parser) {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
-    public SettingType {
+    public StoredSettingSchema {
         fields = List.copyOf(fields);
         secrets = Set.copyOf(secrets);
     }
