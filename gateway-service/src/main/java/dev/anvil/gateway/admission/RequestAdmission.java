@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * others. {@link TransferEvictionThreshold} defines which ones.
  */
 public final class RequestAdmission {
-    /** The number of places for a gRPC upload, which also buffers a chunk of up to 4 MiB and 1 MiB ahead. */
-    public static final int GRPC_UPLOAD = 3;
+    /** The number of places for a gRPC upload, which buffers chunks of up to 4 MiB. */
+    public static final int GRPC_UPLOAD = 2;
 
     /** The additional places for a query of S3 Select, whose memory depends on the content of the object. */
     public static final int QUERY = 16;
