@@ -30,7 +30,7 @@ train_client() {
     rm -rf "$aot/new"
     mkdir "$aot/new"
     if nice "$java" "@$options" -XX:AOTCacheOutput="$aot/new/client.aot" \
-        -cp "$jar" dev.anvil.cli.AotCacheTrainingRun "$aot/new/data" >"$aot/training-run.log" 2>&1; then
+        -cp "$jar" dev.anvil.cli.training.AotCacheTrainingRun "$aot/new/data" >"$aot/training-run.log" 2>&1; then
         mv "$aot/new/client.aot" "$aot/"
     elif [ $? -lt 128 ]; then
         # Only a run that a signal has ended is repeated.

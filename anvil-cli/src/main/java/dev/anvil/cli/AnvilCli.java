@@ -25,7 +25,7 @@ public final class AnvilCli {
         System.exit(execute(arguments));
     }
 
-    static int execute(String... arguments) {
+    public static int execute(String... arguments) {
         GRPC_LOGGER.setLevel(Level.OFF);
         return commandLine(arguments).execute(arguments);
     }

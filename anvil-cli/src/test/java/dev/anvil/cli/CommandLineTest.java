@@ -2,6 +2,7 @@ package dev.anvil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.cli.training.AotCacheTrainingRun;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,7 +1,6 @@
 package dev.anvil.cli.object;
 
 import dev.anvil.cli.argument.ObjectReference;
-import dev.anvil.cli.bucket.BucketCommands;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Output;

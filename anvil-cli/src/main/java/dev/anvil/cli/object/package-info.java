@@ -1,4 +1,4 @@
-/** Commands for objects. Data is streamed and never kept in memory as a whole. */
+/** Commands for buckets and objects. Data is streamed and never kept in memory as a whole. */
 @NullMarked
 package dev.anvil.cli.object;
 

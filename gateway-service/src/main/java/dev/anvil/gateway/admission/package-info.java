@@ -1,6 +1,6 @@
 /**
- * Admission of requests: the rate of each app, and the number and speed of concurrent transfers. Each gateway counts
- * separately.
+ * Admission of requests: the rate of each app, the number and speed of concurrent transfers, and quotas. Each gateway
+ * counts separately.
  */
 @NullMarked
 package dev.anvil.gateway.admission;

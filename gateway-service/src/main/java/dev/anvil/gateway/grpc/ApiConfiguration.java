@@ -2,11 +2,11 @@ package dev.anvil.gateway.grpc;
 
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.gateway.admission.GrpcCallSizeLimits;
+import dev.anvil.gateway.admission.QuotaGuard;
 import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
-import dev.anvil.gateway.quota.QuotaGuard;
 import dev.anvil.gateway.replication.TargetBucketPreparer;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.object.ObjectLookup;

@@ -1,7 +1,4 @@
-/**
- * The first administrator of a new installation. Since no other administrator can create its app, the credentials are
- * passed to the service, which creates the app if it does not exist.
- */
+/** Administration of the whole installation: its first administrator, and the settings of all gateways. */
 @NullMarked
 package dev.anvil.metadata.admin;
 

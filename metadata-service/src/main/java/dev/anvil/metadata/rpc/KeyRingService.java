@@ -1,11 +1,11 @@
 package dev.anvil.metadata.rpc;
 
+import dev.anvil.metadata.admin.Settings;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.AccessKeys;
 import dev.anvil.metadata.secret.EncryptionKeyCheck;
 import dev.anvil.metadata.secret.SecretEncryptor;
-import dev.anvil.metadata.setting.Settings;
 import dev.anvil.metadata.v1.Key;
 import dev.anvil.metadata.v1.KeyRingGrpc;
 import dev.anvil.metadata.v1.ListKeysRequest;

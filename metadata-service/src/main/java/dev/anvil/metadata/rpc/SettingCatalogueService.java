@@ -1,9 +1,9 @@
 package dev.anvil.metadata.rpc;
 
 import dev.anvil.catalogue.peer.PostgresTextValidator;
+import dev.anvil.metadata.admin.Settings;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.GlobalComponent;
-import dev.anvil.metadata.setting.Settings;
 import dev.anvil.metadata.v1.DeleteSettingRequest;
 import dev.anvil.metadata.v1.DeleteSettingResponse;
 import dev.anvil.metadata.v1.ListSettingsRequest;

@@ -4,7 +4,7 @@ import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.join.InvitationKey.Sender;
-import dev.anvil.standalone.join.peer.JoinClient;
+import dev.anvil.standalone.join.rpc.JoinClient;
 import dev.anvil.standalone.setting.RememberedSettings;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;

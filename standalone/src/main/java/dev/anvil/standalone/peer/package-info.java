@@ -1,4 +1,4 @@
-/** The calls to the metadata service at the first start. */
+/** The calls to the metadata and membership services of the instance. */
 @NullMarked
 package dev.anvil.standalone.peer;
 

@@ -28,6 +28,7 @@ import dev.anvil.standalone.meter.ServiceLabelMeterFilter;
 import dev.anvil.standalone.node.ClusterCertificates;
 import dev.anvil.standalone.node.NodeServer;
 import dev.anvil.standalone.output.StartupProgress;
+import dev.anvil.standalone.peer.AuditLogClient;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
@@ -273,11 +274,12 @@ public final class Services implements AutoCloseable {
     }
 
     private JoinGrpcService joinService() {
-        return new JoinGrpcService(new NodeAdmission(
+        NodeAdmission admission = new NodeAdmission(
                 new Invitations(settings.folder()),
                 JoinVariables.forNewNode(settings, variables.secrets()),
-                JoinGrpcService.auditLog(() -> channels.open(metadata())),
-                InstantSource.system()));
+                new AuditLogClient(() -> channels.open(metadata()))::nodeJoined,
+                InstantSource.system());
+        return new JoinGrpcService(admission::admit);
     }
 
     /** Opens channels to the services of this node and others. */

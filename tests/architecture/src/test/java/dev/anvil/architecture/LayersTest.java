@@ -94,7 +94,12 @@ class LayersTest {
     void protobufTypesStayInTheirPackages() {
         noClasses()
                 .that(AnvilClasses.HAND_WRITTEN)
-                .and(not(in("..rpc..", "..peer..", "dev.anvil.gateway.grpc..", "dev.anvil.client..")))
+                .and(not(in(
+                        "..rpc..",
+                        "..peer..",
+                        "dev.anvil.gateway.grpc..",
+                        "dev.anvil.client..",
+                        "dev.anvil.cli.training")))
                 .should()
                 .dependOnClassesThat(AnvilClasses.GENERATED_TYPES)
                 .because("a change of a contract must not affect the features")

@@ -30,8 +30,6 @@ import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.header.NumberParameter;
 import dev.anvil.gateway.s3.header.PageTokenCodec;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
-import dev.anvil.gateway.s3.settings.BucketTaggingXml;
-import dev.anvil.gateway.s3.settings.RequestedOwnership;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.RefusalReason;

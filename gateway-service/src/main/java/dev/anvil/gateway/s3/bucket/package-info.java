@@ -1,4 +1,7 @@
-/** Operations on buckets: create, find, list and delete. */
+/**
+ * Operations on buckets and their settings. The catalogue stores each setting as a document, which is interpreted where
+ * it is used.
+ */
 @NullMarked
 package dev.anvil.gateway.s3.bucket;
 

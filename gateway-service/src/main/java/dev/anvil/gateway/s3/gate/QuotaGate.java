@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3.gate;
 
-import dev.anvil.gateway.quota.QuotaGuard;
+import dev.anvil.gateway.admission.QuotaGuard;
 import dev.anvil.gateway.s3.AuthorizedRequestCheck;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;

@@ -1,13 +1,13 @@
 package dev.anvil.gateway.s3.logging;
 
 import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.admission.QuotaGuard;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.BlockPool;
 import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
-import dev.anvil.gateway.quota.QuotaGuard;
 import dev.anvil.gateway.s3.HandlerTable;
 import dev.anvil.gateway.s3.RequestOrigin;
 import dev.anvil.gateway.s3.S3Operation;

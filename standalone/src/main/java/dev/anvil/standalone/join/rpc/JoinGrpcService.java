@@ -4,20 +4,19 @@ import com.google.protobuf.ByteString;
 import dev.anvil.join.v1.JoinRequest;
 import dev.anvil.join.v1.JoinResponse;
 import dev.anvil.join.v1.JoinServiceGrpc.JoinServiceImplBase;
-import dev.anvil.metadata.v1.AuditLogGrpc;
-import dev.anvil.metadata.v1.NoteChangeRequest;
-import dev.anvil.metadata.v1.NoteChangeResponse;
-import dev.anvil.runtime.credential.AuditActorContext;
-import dev.anvil.standalone.join.NodeAdmission;
-import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
-import java.util.function.Supplier;
 
-/** Passes the requests of new machines to {@link NodeAdmission}. */
+/** Receives the requests of new machines. */
 public final class JoinGrpcService extends JoinServiceImplBase {
-    private final NodeAdmission admission;
+    private final Admission admission;
 
-    public JoinGrpcService(NodeAdmission admission) {
+    /** Returns the encrypted answer to an encrypted request. */
+    @FunctionalInterface
+    public interface Admission {
+        byte[] admit(String invitationId, byte[] request);
+    }
+
+    public JoinGrpcService(Admission admission) {
         this.admission = admission;
     }
 
@@ -28,22 +27,5 @@ public final class JoinGrpcService extends JoinServiceImplBase {
         observer.onNext(
                 JoinResponse.newBuilder().setAnswer(ByteString.copyFrom(answer)).build());
         observer.onCompleted();
-    }
-
-    /** @param metadata opens a channel to the metadata service */
-    public static NodeAdmission.AuditTrail auditLog(Supplier<ManagedChannel> metadata) {
-        return (actor, node) -> {
-            ManagedChannel channel = metadata.get();
-            try {
-                NoteChangeResponse _ = AuditLogGrpc.newBlockingStub(channel)
-                        .withInterceptors(AuditActorContext.clientInterceptor("user " + actor + " of the machine"))
-                        .noteChange(NoteChangeRequest.newBuilder()
-                                .setAction("node.join")
-                                .setSubject(node)
-                                .build());
-            } finally {
-                channel.shutdownNow();
-            }
-        };
     }
 }

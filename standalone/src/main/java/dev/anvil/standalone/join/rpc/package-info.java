@@ -1,4 +1,4 @@
-/** The service that new machines call. */
+/** Both ends of the call from a new machine to the node that has invited it. */
 @NullMarked
 package dev.anvil.standalone.join.rpc;
 

@@ -1,0 +1,27 @@
+package dev.anvil.gateway.s3.bucket;
+
+import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.gateway.s3.header.TagCodec;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlWriter;
+import java.util.List;
+import java.util.Optional;
+
+/** Converts the tags of a bucket to the stored document. */
+public final class BucketTaggingXml {
+    private BucketTaggingXml() {}
+
+    /** Returns the tags in the request to create a bucket. */
+    public static Optional<String> ofNewBucket(XmlElement tags) {
+        List<Tag> found = TagCodec.of(tags, TagCodec.MAX_OF_BUCKET);
+        return found.isEmpty() ? Optional.empty() : Optional.of(document(found));
+    }
+
+    static String document(List<Tag> tags) {
+        return XmlWriter.document(xml -> {
+            xml.openRoot("Tagging");
+            TagCodec.write(xml, tags);
+            xml.close();
+        });
+    }
+}

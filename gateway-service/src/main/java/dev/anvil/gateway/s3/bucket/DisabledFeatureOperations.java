@@ -1,0 +1,72 @@
+package dev.anvil.gateway.s3.bucket;
+
+import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
+
+import dev.anvil.gateway.s3.S3Operation;
+import dev.anvil.gateway.s3.S3OperationHandler;
+import dev.anvil.gateway.s3.S3OperationProvider;
+import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
+import java.util.List;
+import java.util.function.Predicate;
+import org.springframework.stereotype.Component;
+
+/**
+ * Serves the operations on acceleration and replication, which clients cannot configure: features are reported as
+ * disabled, and documents as missing. Otherwise tools that request them would fail.
+ */
+@Component
+final class DisabledFeatureOperations implements S3OperationProvider {
+    private final BucketSettingStore settings;
+
+    DisabledFeatureOperations(BucketSettingStore settings) {
+        this.settings = settings;
+    }
+
+    @Override
+    public List<S3OperationHandler> handlers() {
+        return List.of(
+                empty(S3Operation.GET_BUCKET_ACCELERATE_CONFIGURATION, "AccelerateConfiguration"),
+                disable(
+                        S3Operation.PUT_BUCKET_ACCELERATE_CONFIGURATION,
+                        "AccelerateConfiguration",
+                        // Without a status, as in the document that is returned, acceleration is disabled as well.
+                        document -> document.text("Status").orElse("Suspended").equals("Suspended")),
+                onBucket(S3Operation.GET_BUCKET_REPLICATION, this::getReplication),
+                onBucket(S3Operation.DELETE_BUCKET_REPLICATION, this::deleteReplication));
+    }
+
+    /** Returns an empty document, which reports the feature as disabled. */
+    private static S3OperationHandler empty(S3Operation operation, String root) {
+        return onBucket(
+                operation, _ -> S3Response.ok().xml(xml -> xml.openRoot(root).close()));
+    }
+
+    /** Accepts only requests that disable the feature; enabling it returns NotImplemented. */
+    private S3OperationHandler disable(S3Operation operation, String root, Predicate<XmlElement> isOff) {
+        return onBucket(operation, request -> {
+            if (!XmlReader.parse(settings.body(request), root, isOff::test)) {
+                throw new S3ErrorException(
+                        S3ErrorCode.NOT_IMPLEMENTED,
+                        operation.apiName() + " can only disable this feature. Enabling it is not implemented.");
+            }
+            UnsupportedHeaderCheck.require(request.context().headers());
+            return S3Response.ok();
+        });
+    }
+
+    private S3Response getReplication(S3Request.OfBucket request) {
+        throw new S3ErrorException(S3ErrorCode.REPLICATION_CONFIGURATION_NOT_FOUND)
+                .with("BucketName", request.bucket().name().value());
+    }
+
+    private S3Response deleteReplication(S3Request.OfBucket request) {
+        UnsupportedHeaderCheck.require(request.context().headers());
+        return S3Response.noContent();
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.quota;
-
-import org.jspecify.annotations.NullMarked;
