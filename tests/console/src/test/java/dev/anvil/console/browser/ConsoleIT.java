@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Dialog;
@@ -19,7 +18,6 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
-import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
@@ -76,6 +74,9 @@ class ConsoleIT {
     private static final int PART_BYTES = 16 << 20;
     private static final long UPLOAD_BYTES = Long.getLong("anvil.console.upload-bytes", 2 * PART_BYTES + 1_000);
 
+    /** See {@code session.js}. */
+    private static final String BROWSER_ID = "0123456789abcdef".repeat(2);
+
     /** Only an address, at which nothing answers. */
     private static final String GRAFANA = "http://127.0.0.1:3000/";
 
@@ -108,7 +109,7 @@ class ConsoleIT {
 
     @BeforeAll
     static void start() throws IOException, InterruptedException, LDAPSDKException {
-        assumeTrue(Browsers.find().isPresent(), "these tests need Chromium, for example Debian's package chromium");
+        assumeTrue(Browsers.find().isPresent(), "these tests need Chromium, for example Debian's chromium-headless-shell");
         PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
         directory = directory();
         store = Store.start(
@@ -190,16 +191,33 @@ class ConsoleIT {
         assertThat(problems).isEmpty();
     }
 
+    /** Begins a session of the administrator without opening a page. */
     private void signIn() {
         signIn(store.value("AWS_ACCESS_KEY_ID"), store.value("AWS_SECRET_ACCESS_KEY"));
     }
 
+    /** Sends the request of the form, and stores what its page would store. */
     private void signIn(String accessKeyId, String secret) {
+        context.clearCookies();
+        context.addInitScript("if (window === top && location.origin === '%s') localStorage['anvil.browser'] = '%s'"
+                .formatted(store.console(), BROWSER_ID));
+        data().post("/sign-in", "accessKeyId", accessKeyId, "secretAccessKey", secret, "browser", BROWSER_ID);
+    }
+
+    private void signInWithTheForm() {
+        signInWithTheForm(store.value("AWS_ACCESS_KEY_ID"), store.value("AWS_SECRET_ACCESS_KEY"));
+    }
+
+    private void signInWithTheForm(String accessKeyId, String secret) {
         page.navigate("/buckets");
         page.getByLabel("Access key ID").fill(accessKeyId);
         page.getByLabel("Secret access key").fill(secret);
         click("Sign in");
         assertThat(heading("Buckets")).isVisible();
+    }
+
+    private SampleData data() {
+        return new SampleData(page, store.console());
     }
 
     private void click(String button) {
@@ -224,7 +242,20 @@ class ConsoleIT {
                 AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 
-    private void createBucket(String name) {
+    /** Creates and opens a bucket with versioning that has text files with their key as content. */
+    private void createBucket(String name, String... keys) {
+        data().post("/buckets", "name", name, "versions", "true");
+        fillAndOpen(name, keys);
+    }
+
+    private void fillAndOpen(String bucket, String... keys) {
+        for (String key : keys) {
+            data().put(bucket, key, "text/plain", key);
+        }
+        page.navigate("/buckets/" + bucket);
+    }
+
+    private void createBucketInTheDialog(String name) {
         page.navigate("/buckets");
         click("Create bucket");
         Locator dialog = page.getByRole(AriaRole.DIALOG);
@@ -254,7 +285,7 @@ class ConsoleIT {
     }
 
     private void assertAccessible() {
-        assertThat(violations(page.url(), accessibility())).isEmpty();
+        assertThat(Accessibility.violations(page)).as(page.url()).isEmpty();
     }
 
     /** The link expires, so this test is the first. */
@@ -278,8 +309,8 @@ class ConsoleIT {
         }
         AppCredentials owner = createUser("owner", "staff", "*|*");
         signIn(owner.clientId(), owner.clientSecret());
-        createBucket("of-the-staff");
-        SampleData data = new SampleData(page, store.console());
+        data().post("/buckets", "name", "of-the-staff");
+        SampleData data = data();
         data.post("/access/roles", "name", "staff");
         data.post("/access/roles/staff/trust", "document", """
                 {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": {"Federated": "ldap"},
@@ -316,8 +347,8 @@ class ConsoleIT {
                         "127.0.0.1:" + replica.getEnvironment().getRequiredProperty("local.server.port"))) {
             open(new Browser.NewContextOptions().setBaseURL(proxy.url()).setIgnoreHTTPSErrors(true));
             // nginx alternates between the replicas, so these requests are distributed over both.
-            signIn();
-            createBucket("two-replicas");
+            signInWithTheForm();
+            createBucketInTheDialog("two-replicas");
             assertThat(context.cookies())
                     .anyMatch(cookie -> cookie.name.startsWith("__Host-")
                             && Boolean.TRUE.equals(cookie.secure)
@@ -335,8 +366,8 @@ class ConsoleIT {
 
     @Test
     void uploadsPreviewsSharesDeletesAndRestoresAFile() throws IOException, InterruptedException {
-        signIn();
-        createBucket("journey");
+        signInWithTheForm();
+        createBucketInTheDialog("journey");
         upload("notes.md", "# Minutes\n\nHello");
         link("notes.md").click();
         assertThat(content().locator("h1")).hasText("Minutes");
@@ -493,14 +524,14 @@ class ConsoleIT {
     @Test
     void aPublicPageCannotAddASession() {
         String session = sessionOfAttacker("adds-cookie");
-        signIn();
+        signInWithTheForm();
         openPublicPage("games", "document.cookie = 'anvil_console=" + session + "; path=/buckets'");
         assertThat(sessionCookies()).hasSize(2).contains(session);
 
         page.navigate("/buckets/games");
         assertThat(heading("Sign in")).isVisible();
         assertThat(sessionCookies()).isEmpty();
-        signIn();
+        signInWithTheForm();
         page.navigate("/buckets/games");
         assertThat(page.locator(".person-name"))
                 .hasAttribute("title", Pattern.compile(store.value("AWS_ACCESS_KEY_ID")));
@@ -510,7 +541,7 @@ class ConsoleIT {
     @Test
     void aPublicPageCannotReplaceTheSession() {
         String session = sessionOfAttacker("replaces-cookie");
-        signIn();
+        signInWithTheForm();
         Page open = context.newPage();
         open.navigate("/buckets");
         openPublicPage("puzzles", """
@@ -544,7 +575,7 @@ class ConsoleIT {
     /** Signs another user in with a browser of its own, and returns the cookie. */
     private String sessionOfAttacker(String name) {
         AppCredentials attacker = createUser(name, "default", "*|*");
-        signIn(attacker.clientId(), attacker.clientSecret());
+        signInWithTheForm(attacker.clientId(), attacker.clientSecret());
         String session = sessionCookies().getFirst();
         context.close();
         open();
@@ -562,8 +593,8 @@ class ConsoleIT {
 
     /** Opens a public object with a script, which the signed-in person has stored. */
     private void openPublicPage(String bucket, String script) {
-        createBucket(bucket);
-        SampleData data = new SampleData(page, store.console());
+        SampleData data = data();
+        data.post("/buckets", "name", bucket);
         data.put(
                 bucket,
                 "game.html",
@@ -764,9 +795,8 @@ class ConsoleIT {
     @Test
     void deletedFilesCanBeFoundAndRestored() {
         signIn();
-        createBucket("recycled");
-        upload("a.txt", "a");
-        upload("b.txt", "longer");
+        createBucket("recycled", "a.txt");
+        upload("b.txt", "a longer text");
         page.getByLabel("Select a.txt").check();
         click("Delete");
         assertThat(link("a.txt")).isHidden();
@@ -787,13 +817,9 @@ class ConsoleIT {
     /** Creates a bucket without versioning that has text files with their key as content. */
     private SampleData createPlainBucket(String name, String... keys) {
         signIn();
-        SampleData data = new SampleData(page, store.console());
-        data.post("/buckets", "name", name);
-        for (String key : keys) {
-            data.put(name, key, "text/plain", key);
-        }
-        page.navigate("/buckets/" + name);
-        return data;
+        data().post("/buckets", "name", name);
+        fillAndOpen(name, keys);
+        return data();
     }
 
     private void assertNames(String... names) {
@@ -974,7 +1000,7 @@ class ConsoleIT {
     void comparesRestoresAndDeletesVersions() {
         signIn();
         createBucket("drafts");
-        SampleData data = new SampleData(page, store.console());
+        SampleData data = data();
         data.put("drafts", "plan.txt", "text/plain", "title\nfirst draft\n");
         data.put("drafts", "plan.txt", "text/plain", "title\nsecond draft\n");
         page.reload();
@@ -995,8 +1021,7 @@ class ConsoleIT {
     @Test
     void editsMetadataAndTags() {
         signIn();
-        createBucket("labelled");
-        upload("notes.txt", "hello");
+        createBucket("labelled", "notes.txt");
         link("notes.txt").click();
         page.getByLabel("Edit the tags").click();
         page.getByLabel("One tag in each line").fill("stage=draft");
@@ -1014,7 +1039,7 @@ class ConsoleIT {
         assertThat(page.locator(".facts")).containsText("max-age=60");
         assertThat(page.locator(".facts")).containsText("Ada");
         assertThat(page.getByText("stage = draft")).isVisible();
-        assertThat(content().locator("pre")).hasText("hello");
+        assertThat(content().locator("pre")).hasText("notes.txt");
     }
 
     /** The setting as the AWS CLI takes it. */
@@ -1029,8 +1054,8 @@ class ConsoleIT {
         upload("q3.txt", "fine");
         List<String> reader = createUserWithPolicy("reads-and-lists", "AmazonS3ReadOnlyAccess");
         List<String> objectReader = createUserWithPolicy("reads-objects", "readonly");
-        context.clearCookies();
         signIn(reader.get(0), reader.get(1));
+        page.navigate("/buckets");
         assertNoChanges();
 
         page.navigate("/buckets/read-only");
@@ -1048,8 +1073,8 @@ class ConsoleIT {
             assertNoChanges();
         }
 
-        context.clearCookies();
         signIn(objectReader.get(0), objectReader.get(1));
+        page.navigate("/buckets");
         assertThat(link("read-only")).hasCount(0);
         assertNoChanges();
         page.navigate("/buckets/read-only/object?key=q3.txt");
@@ -1059,7 +1084,7 @@ class ConsoleIT {
 
     /** Returns the access key of a new user with this managed policy. */
     private List<String> createUserWithPolicy(String name, String policy) {
-        SampleData data = new SampleData(page, store.console());
+        SampleData data = data();
         data.post("/access/users", "name", name);
         data.post("/access/users/" + name, "action", "attach", "value", "arn:aws:iam::aws:policy/" + policy);
         page.navigate("/access/users/" + name);
@@ -1104,7 +1129,7 @@ class ConsoleIT {
     @Test
     void creatingAnExistingBucketDoesNotChangeIt() {
         signIn();
-        SampleData data = new SampleData(page, store.console());
+        SampleData data = data();
         data.post("/buckets", "name", "unversioned");
         page.navigate("/buckets");
         click("Create bucket");
@@ -1120,8 +1145,8 @@ class ConsoleIT {
     @Test
     void selectAllSelectsTheWholeFolder() throws IOException {
         signIn();
-        createBucket("many-files");
-        SampleData data = new SampleData(page, store.console());
+        data().post("/buckets", "name", "many-files", "versions", "true");
+        SampleData data = data();
         for (int number = 0; number < 130; number++) {
             data.put("many-files", "file-" + number, "", new byte[1]);
         }
@@ -1151,6 +1176,7 @@ class ConsoleIT {
             }
         }
         signIn();
+        page.navigate("/buckets");
         page.getByLabel("Search for buckets").fill("many-11");
         assertThat(page.locator("#buckets tbody tr")).hasCount(1);
         assertThat(link("many-11")).isVisible();
@@ -1159,10 +1185,10 @@ class ConsoleIT {
     @Test
     void userOfAnotherTenantSeesNoBuckets() {
         signIn();
-        createBucket("ours");
+        data().post("/buckets", "name", "ours");
         AppCredentials otherUser = createUser("other-user", "other-tenant", "*|*");
-        context.clearCookies();
         signIn(otherUser.clientId(), otherUser.clientSecret());
+        page.navigate("/buckets");
         assertThat(heading("No buckets yet")).isVisible();
         page.navigate("/buckets/ours");
         assertThat(heading("You do not have permission")).isVisible();
@@ -1219,7 +1245,7 @@ class ConsoleIT {
         try (GatewayConnection server = store.api()) {
             var _ = server.administration().pauseRebalancing(true);
             signIn();
-            link("Cluster").click();
+            page.navigate("/admin/cluster");
             assertThat(page.getByText("Rebalancing is paused")).isVisible();
             assertAccessible();
             click("Resume");
@@ -1265,8 +1291,8 @@ class ConsoleIT {
         createBucket("inbox");
         link("Access").click();
         List<String> key = createUserInTheDialog("scanner", "UPLOAD", "inbox", "");
-        context.clearCookies();
         signIn(key.get(0), key.get(1));
+        page.navigate("/buckets");
         assertThat(page.getByText("Upload only")).isVisible();
         link("inbox").click();
         assertThat(heading("Upload files here")).isVisible();
@@ -1304,8 +1330,8 @@ class ConsoleIT {
                 .contains("AWS_SECRET_ACCESS_KEY=" + key.get(1));
         assertAccessible();
 
-        context.clearCookies();
         signIn(key.get(0), key.get(1));
+        page.navigate("/buckets");
         assertThat(link("Access")).hasCount(0);
         assertThat(link("Requests")).hasCount(0);
         link("team-files/carla/").click();
@@ -1314,7 +1340,6 @@ class ConsoleIT {
         assertThat(page.request().get(rules).status()).isEqualTo(403);
         assertThat(page.request().get("/requests").status()).isEqualTo(403);
 
-        context.clearCookies();
         signIn();
         page.navigate("/requests?user=carla&status=DENIED");
         page.locator("tr", new Page.LocatorOptions().setHasText("rules.txt"))
@@ -1326,7 +1351,6 @@ class ConsoleIT {
         assertThat(page.getByText("Allows s3:GetObject on team-files/rules.txt"))
                 .isVisible();
 
-        context.clearCookies();
         signIn(key.get(0), key.get(1));
         assertThat(page.request().get(rules).text()).isEqualTo("Be kind");
     }
@@ -1335,8 +1359,7 @@ class ConsoleIT {
     @Test
     void replicatesABucketToAnotherStore() {
         signIn();
-        createBucket("originals");
-        upload("june.txt", "Hello");
+        createBucket("originals", "june.txt");
         link("Cluster").click();
         link("Second site").click();
         assertThat(heading("No bucket is replicated")).isVisible();
@@ -1373,11 +1396,10 @@ class ConsoleIT {
             assertThat(page.locator("main form[method=post]")).hasCount(0);
         }
         AppCredentials user = createUser("without-role", "default", "*|*");
-        context.clearCookies();
         signIn(user.clientId(), user.clientSecret());
-        assertThat(link("Home")).hasCount(0);
         page.navigate("/");
         assertThat(heading("Buckets")).isVisible();
+        assertThat(link("Home")).hasCount(0);
         page.navigate("/admin/cluster");
         assertThat(heading("You do not have permission")).isVisible();
     }
@@ -1385,10 +1407,10 @@ class ConsoleIT {
     @Test
     void followedLinkExplainsThatPermissionIsMissing() {
         signIn();
-        createBucket("closed");
+        data().post("/buckets", "name", "closed");
         AppCredentials visitor = createUser("visitor", "default", "bucket:list|*");
-        context.clearCookies();
         signIn(visitor.clientId(), visitor.clientSecret());
+        page.navigate("/buckets");
         link("closed").click();
         assertThat(heading("You do not have permission")).isVisible();
     }
@@ -1417,8 +1439,7 @@ class ConsoleIT {
     @Test
     void aNewUserWithAPolicyAndAKeyCanSignIn() {
         signIn();
-        createBucket("minutes");
-        upload("june.txt", "Hello");
+        createBucket("minutes", "june.txt");
         link("Access").click();
         click("Create user");
         Locator dialog = page.getByRole(AriaRole.DIALOG);
@@ -1446,7 +1467,7 @@ class ConsoleIT {
         assertThat(page.getByText("It is not shown again")).isVisible();
         List<String> key = page.locator("main code").allTextContents();
         context.clearCookies();
-        signIn(key.get(0), key.get(1));
+        signInWithTheForm(key.get(0), key.get(1));
         link("minutes").click();
         assertThat(link("june.txt")).isVisible();
         assertThat(link("Access")).hasCount(0);
@@ -1478,40 +1499,30 @@ class ConsoleIT {
     @Test
     void allPagesAreAccessible() throws IOException {
         signIn();
-        new SampleData(page, store.console()).create();
-        // Parts of long tables are loaded when they become visible, and other tests have created buckets too.
-        page.setViewportSize(1280, 5000);
-        List<String> violations = new ArrayList<>();
-        for (ConsolePage each : ConsolePage.ALL) {
-            each.open(page);
-            violations.addAll(violations(each));
-        }
+        data().create();
+        // The contrast of text that a dialog has no space for is not checked.
+        page.setViewportSize(1280, 1400);
+        Accessibility.preload(page);
+        List<String> violations = new ArrayList<>(violations(ConsolePage.ALL));
         context.clearCookies();
-        for (ConsolePage each : ConsolePage.WITHOUT_SESSION) {
-            each.open(page);
-            violations.addAll(violations(each));
-        }
+        violations.addAll(violations(ConsolePage.WITHOUT_SESSION));
         assertThat(violations).isEmpty();
+
+        page.evaluate("""
+                document.querySelector('h1').style.color = 'black';
+                document.querySelector('main').append(document.createElement('button'))""");
+        assertThat(Accessibility.violations(page))
+                .as("the check finds mistakes")
+                .anyMatch(violation -> violation.startsWith("DARK: color-contrast"))
+                .anyMatch(violation -> violation.startsWith("LIGHT: button-name"));
     }
 
-    /** The themes differ only in their colours. */
-    private List<String> violations(ConsolePage shown) {
+    private List<String> violations(List<ConsolePage> pages) {
         List<String> violations = new ArrayList<>();
-        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
-        violations.addAll(violations(shown.name() + " in light", accessibility()));
-        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
-        violations.addAll(violations(shown.name() + " in dark", accessibility().withRules(List.of("color-contrast"))));
+        for (ConsolePage each : pages) {
+            each.open(page);
+            Accessibility.violations(page).forEach(violation -> violations.add(each.name() + ": " + violation));
+        }
         return violations;
-    }
-
-    private AxeBuilder accessibility() {
-        return new AxeBuilder(page).setLegacyMode(true);
-    }
-
-    private static List<String> violations(String shown, AxeBuilder rules) {
-        return rules.analyze().getViolations().stream()
-                .map(rule -> shown + ": " + rule.getId() + ": "
-                        + rule.getNodes().getFirst().getHtml())
-                .toList();
     }
 }

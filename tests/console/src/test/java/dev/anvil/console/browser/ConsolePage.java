@@ -167,6 +167,12 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
     void open(Page page) {
         page.navigate(address);
         action.accept(page);
-        assertThat(page.locator(".skeleton")).hasCount(0);
+        // Parts of long tables are loaded when they become visible.
+        page.waitForFunction("""
+                () => {
+                  const missing = document.querySelector('.skeleton');
+                  missing?.scrollIntoView({block: missing.getBoundingClientRect().bottom > innerHeight ? 'start' : 'nearest'});
+                  return !missing;
+                }""", null, new Page.WaitForFunctionOptions().setPollingInterval(50));
     }
 }
