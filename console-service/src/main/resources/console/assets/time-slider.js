@@ -55,7 +55,7 @@ class TimeSlider extends HTMLElement {
     slider.addEventListener('input', () => show(ages[slider.value] ? describe(ages[slider.value]) : 'Now'));
     slider.addEventListener('change', () => {
       clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.#go(this.#now - ages[slider.value]), SETTLE_MILLIS);
+      this.#timer = setTimeout(() => this.#go(ages[slider.value] ? this.#now - ages[slider.value] : null), SETTLE_MILLIS);
     });
 
     exact.min = localValue(earliest + UNITS.second);
@@ -76,9 +76,10 @@ class TimeSlider extends HTMLElement {
     return Date.parse(this.dataset.now) + Math.floor(performance.now() - this.#loaded);
   }
 
+  /** Shows the folder at a time, or with null in the present. */
   #go(time) {
     const page = new URL(this.dataset.page, location.origin);
-    if (time < this.#now - UNITS.second / 10) {
+    if (time !== null && time < this.#now) {
       page.searchParams.set('at', new Date(time).toISOString());
     }
     visit(page.pathname + page.search);

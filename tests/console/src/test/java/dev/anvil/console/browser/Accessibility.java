@@ -49,7 +49,7 @@ final class Accessibility {
         for (ColorScheme theme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
             page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(theme));
             Object found = page.evaluate(CHECK, theme == ColorScheme.DARK ? List.of("color-contrast") : null);
-            ((List<?>) found).forEach(violation -> violations.add(theme + ": " + violation));
+            ((List<?>) Objects.requireNonNull(found)).forEach(violation -> violations.add(theme + ": " + violation));
         }
         return violations;
     }

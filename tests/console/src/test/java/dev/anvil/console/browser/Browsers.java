@@ -36,6 +36,7 @@ final class Browsers {
                 .chromium()
                 .launch(new BrowserType.LaunchOptions()
                         .setExecutablePath(find().orElseThrow())
-                        .setArgs(List.of("--disable-background-networking", "--disable-component-update", "--disable-gpu")));
+                        .setArgs(List.of(
+                                "--disable-background-networking", "--disable-component-update", "--disable-gpu")));
     }
 }

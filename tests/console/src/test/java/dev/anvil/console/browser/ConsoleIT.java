@@ -109,7 +109,8 @@ class ConsoleIT {
 
     @BeforeAll
     static void start() throws IOException, InterruptedException, LDAPSDKException {
-        assumeTrue(Browsers.find().isPresent(), "these tests need Chromium, for example Debian's chromium-headless-shell");
+        assumeTrue(
+                Browsers.find().isPresent(), "these tests need Chromium, for example Debian's chromium-headless-shell");
         PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
         directory = directory();
         store = Store.start(

@@ -118,7 +118,8 @@ class IdentityProviderIT {
     }
 
     private void signIn(String issuer, String clientSecret, SignInPage signInPage) throws Exception {
-        assumeTrue(Browsers.find().isPresent(), "these tests need Chromium, for example Debian's chromium-headless-shell");
+        assumeTrue(
+                Browsers.find().isPresent(), "these tests need Chromium, for example Debian's chromium-headless-shell");
         PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
         Map<String, String> settings = Map.of(
                 "ANVIL_IDENTITY_PROVIDERS_0_ISSUER",
