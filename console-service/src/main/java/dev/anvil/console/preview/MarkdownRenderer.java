@@ -13,7 +13,11 @@ import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
+import org.commonmark.parser.block.BlockStart;
+import org.commonmark.parser.block.MatchedBlockParser;
+import org.commonmark.parser.block.ParserState;
 import org.commonmark.renderer.html.HtmlRenderer;
+import org.jspecify.annotations.Nullable;
 
 /** Converts Markdown to HTML. Some short documents need much time or memory; they are refused. */
 final class MarkdownRenderer {
@@ -28,6 +32,9 @@ final class MarkdownRenderer {
     private static final long MAX_SEARCHED = 2 << 20;
     private static final int MAX_SEARCHED_PER_CHARACTER = 96;
 
+    /** At each line of a paragraph, the parser may copy the list of the earlier lines. One costs as much as this many characters. */
+    private static final int COST_OF_COPIED_LINE = 16;
+
     private static final List<TablesExtension> EXTENSIONS = List.of((TablesExtension) TablesExtension.create());
     private static final HtmlRenderer HTML = HtmlRenderer.builder()
             .extensions(EXTENSIONS)
@@ -39,9 +46,11 @@ final class MarkdownRenderer {
     private static final class TooComplexException extends RuntimeException {}
 
     private final long startNanos = System.nanoTime();
-    private long searched;
+    private long searchesLeft;
 
-    private MarkdownRenderer() {}
+    private MarkdownRenderer(int characters) {
+        searchesLeft = MAX_SEARCHED + (long) MAX_SEARCHED_PER_CHARACTER * characters;
+    }
 
     /** Returns the HTML, in which HTML of the author is text, or empty if the document is too complex. */
     static Optional<String> render(String markdown) {
@@ -50,8 +59,8 @@ final class MarkdownRenderer {
         }
         try {
             LimitedHtml html = new LimitedHtml();
-            new MarkdownRenderer().requireCheapParagraphs(markdown);
-            HTML.render(parser().build().parse(markdown), html);
+            new MarkdownRenderer(markdown.length()).requireCheapParagraphs(markdown);
+            HTML.render(configure(Parser.builder()).build().parse(markdown), html);
             return Optional.of(html.toString());
         } catch (TooComplexException _) {
             return Optional.empty();
@@ -72,20 +81,31 @@ final class MarkdownRenderer {
         return cells > MAX_CELLS;
     }
 
-    private static Parser.Builder parser() {
-        return Parser.builder().extensions(EXTENSIONS).maxOpenBlockParsers(MAX_NESTING);
+    private static Parser.Builder configure(Parser.Builder parser) {
+        return parser.extensions(EXTENSIONS).maxOpenBlockParsers(MAX_NESTING);
     }
 
     /** Splits the document into blocks, and estimates the worst case for their content instead of parsing it. */
     private void requireCheapParagraphs(String markdown) {
         try {
-            parser().inlineParserFactory(_ -> (lines, _) -> searched += worstCase(lines.getContent()))
+            configure(Parser.builder().customBlockParserFactory(this::chargeLine))
+                    .inlineParserFactory(_ -> (lines, _) -> charge(worstCase(lines.getContent())))
                     .build()
                     .parseReader(new TimedReader(markdown));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        if (searched > MAX_SEARCHED + (long) MAX_SEARCHED_PER_CHARACTER * markdown.length()) {
+    }
+
+    /** The parser calls this before it looks for the beginning of a table, a heading or another block in a line. */
+    private @Nullable BlockStart chargeLine(ParserState state, MatchedBlockParser block) {
+        charge((long) COST_OF_COPIED_LINE * block.getParagraphLines().getLines().size());
+        return BlockStart.none();
+    }
+
+    private void charge(long characters) {
+        searchesLeft -= characters;
+        if (searchesLeft < 0) {
             throw new TooComplexException();
         }
     }

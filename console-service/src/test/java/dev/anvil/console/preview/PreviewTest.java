@@ -39,6 +39,7 @@ class PreviewTest {
                 "long table",
                 "table without bars",
                 "references",
+                "long paragraph",
                 "long address",
                 "quotations",
                 "tags"
@@ -51,6 +52,7 @@ class PreviewTest {
                 "|a".repeat(5_000) + "\n" + "|-".repeat(5_000) + "\n\u2003\n" + "a\n".repeat(5_000);
             case "long address" -> "[a]: http://host/" + "%".repeat(60_000) + "\n\n" + "[a] ".repeat(15_000);
             case "references" -> "[a]: <u".repeat(18_000);
+            case "long paragraph" -> "a\n" + "=a\n".repeat(8_000);
             case "tags" -> "[a]<u".repeat(8_000);
             default -> ">".repeat(30_000);
         };
