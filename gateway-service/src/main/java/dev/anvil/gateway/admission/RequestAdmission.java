@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * others. {@link TransferEvictionThreshold} defines which ones.
  */
 public final class RequestAdmission {
-    /** The number of places for a gRPC upload, which buffers chunks of up to 4 MiB. */
-    public static final int GRPC_UPLOAD = 2;
+    /** The number of places for a gRPC upload, which also buffers 1 MiB and a chunk of up to 4 MiB. */
+    public static final int GRPC_UPLOAD = 3;
 
     /** The additional places for a query of S3 Select, whose memory depends on the content of the object. */
     public static final int QUERY = 16;
@@ -191,8 +191,7 @@ public final class RequestAdmission {
             admit(place);
             return place;
         }
-        // These requests use memory while they wait, for the data that they have already sent.
-        if ((client == anonymous || count > 1) && client.waiters.size() >= capacity) {
+        if (keepsDataWhileWaiting(place) && waitersWithData(client) >= capacity) {
             throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
         }
         Waiter waiter = new Waiter(place, lock.newCondition(), ++arrivals);
@@ -212,6 +211,17 @@ public final class RequestAdmission {
                 removeIfUnused(client);
             }
         }
+    }
+
+    /** These requests use memory while they wait, for the data that they have already sent. */
+    private boolean keepsDataWhileWaiting(Place place) {
+        return place.client == anonymous || place.count > 1;
+    }
+
+    private long waitersWithData(Client client) {
+        return client.waiters.stream()
+                .filter(waiter -> keepsDataWhileWaiting(waiter.place))
+                .count();
     }
 
     private void await(Waiter waiter) throws InterruptedException {

@@ -57,12 +57,16 @@ class RequestAdmissionTest {
 
     /** Returns when the request waits. */
     private Thread waiting(RequestAdmission admission, AppId app, Runnable admitted) {
+        return waiting(admission, app, 1, admitted);
+    }
+
+    private Thread waiting(RequestAdmission admission, AppId app, int count, Runnable admitted) {
         int before = admission.waiting();
         Thread thread = Thread.ofVirtual().start(() -> {
-            RequestAdmission.Place place = enter(admission, app, 1);
+            RequestAdmission.Place place = enter(admission, app, count);
             admitted.run();
         });
-        while (admission.waiting() == before) {
+        while (admission.waiting() == before && thread.isAlive()) {
             Thread.onSpinWait();
         }
         return thread;
@@ -132,6 +136,21 @@ class RequestAdmissionTest {
         enter(admission, OTHER, 1);
         assertSlowDown(() -> admission.enterWhenFree(APP, transfer(), 6));
         assertThat(admission.placesInUse()).isEqualTo(2);
+    }
+
+    @Test
+    void onlyRequestsThatKeepDataCountForTheLimitOfWaitingUploads() {
+        RequestAdmission admission = new RequestAdmission(2, LONG, MinRate.NONE);
+        enter(admission, APP, 2);
+        List<Thread> waiters = List.of(
+                waiting(admission, APP, () -> {}),
+                waiting(admission, APP, () -> {}),
+                waiting(admission, APP, RequestAdmission.GRPC_UPLOAD, () -> {}),
+                waiting(admission, APP, RequestAdmission.GRPC_UPLOAD, () -> {}));
+        assertThat(admission.waiting()).isEqualTo(4);
+        assertSlowDown(() -> enter(admission, APP, RequestAdmission.GRPC_UPLOAD));
+        assertThat(admission.waiting()).isEqualTo(4);
+        waiters.forEach(Thread::interrupt);
     }
 
     @Test
