@@ -5,9 +5,8 @@ spring:
     banner-mode: "off"
     # Most consoles are opened seldom. The clients of the gateways are created with the first sign-in.
     lazy-initialization: true
-  threads:
-    virtual:
-      enabled: true
+  # Requests run on platform threads, which the limit for connections bounds. Virtual threads are not preempted, so two long
+  # previews would delay all other requests on two cores.
   web:
     resources:
       add-mappings: false
@@ -33,6 +32,8 @@ server:
     # SessionFilter limits the size of requests, and LimitConfiguration the number of connections.
     max-http-form-post-size: 512KB
     max-swallow-size: 1MB
+    threads:
+      min-spare: 2
     servlet:
       # Redirects then keep the scheme of the browser, also behind a proxy that is not trusted.
       use-relative-redirects: true

@@ -26,7 +26,7 @@ public final class ConsoleProcessCommand implements Callable<Integer> {
     /** The byte on the standard input that asks for an orderly end. */
     static final int STOP = 1;
 
-    /** The lines with metrics also show that the process does not hang. */
+    /** The lines with metrics also show that the console answers requests. */
     static final Duration METRICS_INTERVAL = Duration.ofSeconds(2);
 
     private final CountDownLatch stop = new CountDownLatch(1);
@@ -44,7 +44,9 @@ public final class ConsoleProcessCommand implements Callable<Integer> {
         try (ConsoleService console = ConsoleService.start(input.variables(), links)) {
             out.println(READY + path);
             do {
-                out.println(console.metrics());
+                if (console.isAnswering(METRICS_INTERVAL)) {
+                    out.println(console.metrics());
+                }
             } while (!stop.await(METRICS_INTERVAL.toSeconds(), TimeUnit.SECONDS));
         }
         return 0;

@@ -9,6 +9,13 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.meter.ConsoleMetrics;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpSettings;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -18,12 +25,21 @@ import org.springframework.web.context.support.RequestHandledEvent;
 
 /** The web console of an instance, which runs in a process of its own. */
 public final class ConsoleService implements AutoCloseable {
+    private static final String BIND = "ANVIL_CONSOLE_BIND";
+    private static final String PORT = "ANVIL_CONSOLE_PORT";
+
+    /** The console refuses it without a session, before any page is loaded. */
+    private static final byte[] PROBE = "HEAD / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+
     private static final String SESSION_KEY = "ANVIL_CONSOLE_SESSION_KEY";
 
     private final RunningService service;
     private final LongAdder requests;
+    private final HostPort address;
+    private long requestsAtLastCheck;
 
-    private ConsoleService(RunningService service, LongAdder requests) {
+    private ConsoleService(RunningService service, LongAdder requests, HostPort address) {
+        this.address = address;
         this.service = service;
         this.requests = requests;
     }
@@ -36,11 +52,16 @@ public final class ConsoleService implements AutoCloseable {
     public static Map<String, String> variables(UpSettings settings, Secrets secrets, Map<String, String> environment) {
         HostPort address = settings.console().orElseThrow();
         Map<String, String> variables = new HashMap<>(Map.of(
-                "ANVIL_CONSOLE_BIND", address.host(),
-                "ANVIL_CONSOLE_PORT", String.valueOf(address.port()),
-                "ANVIL_CONSOLE_S3_ENDPOINT", settings.s3Url(),
-                "ANVIL_CONSOLE_API_ENDPOINT", settings.apiUrl(),
-                "REGION", settings.region().value()));
+                BIND,
+                address.host(),
+                PORT,
+                String.valueOf(address.port()),
+                "ANVIL_CONSOLE_S3_ENDPOINT",
+                settings.s3Url(),
+                "ANVIL_CONSOLE_API_ENDPOINT",
+                settings.apiUrl(),
+                "REGION",
+                settings.region().value()));
         if (environment.getOrDefault(SESSION_KEY, "").isEmpty()) {
             variables.put(
                     SESSION_KEY, HexFormat.of().formatHex(SessionKey.derivedFrom(ClusterSecret.of(secrets.cluster()))));
@@ -60,7 +81,29 @@ public final class ConsoleService implements AutoCloseable {
                         }
                     });
                 }),
-                requests);
+                requests,
+                new HostPort(variables.getOrDefault(BIND, ""), Integer.parseInt(variables.getOrDefault(PORT, ""))));
+    }
+
+    /** Returns whether the console has completed a request since the last call, or else answers one in time. */
+    public boolean isAnswering(Duration timeout) {
+        long before = requestsAtLastCheck;
+        requestsAtLastCheck = requests.sum();
+        if (requestsAtLastCheck > before) {
+            return true;
+        }
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(address.host(), address.port()), (int) timeout.toMillis());
+            socket.setSoTimeout((int) timeout.toMillis());
+            socket.getOutputStream().write(PROBE);
+            // A connection that is closed in favour of another one is an answer too.
+            int _ = socket.getInputStream().read();
+            return true;
+        } catch (SocketTimeoutException | ConnectException _) {
+            return false;
+        } catch (IOException _) {
+            return true;
+        }
     }
 
     /** Returns the line with which the console reports its metrics to the instance. */
