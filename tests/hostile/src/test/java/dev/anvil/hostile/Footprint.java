@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The resources of a JVM process: memory, threads and file descriptors. */
@@ -40,6 +41,15 @@ record Footprint(long residentMiB, long threads, long descriptors) {
             used += Long.parseLong(line.group(1)) >> 10;
         }
         return used;
+    }
+
+    /** Returns the classes that use most of the heap, for the message of a failure. */
+    static String largestClasses(ProcessHandle process) {
+        try {
+            return jcmd(process, "GC.class_histogram").lines().limit(30).collect(Collectors.joining("\n"));
+        } catch (IOException | InterruptedException e) {
+            return e.toString();
+        }
     }
 
     private static String jcmd(ProcessHandle process, String command) throws IOException, InterruptedException {

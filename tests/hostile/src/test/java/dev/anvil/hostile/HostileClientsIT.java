@@ -53,6 +53,7 @@ class HostileClientsIT {
     /** Three quarters of {@code -Xmx}. A fuller heap is collected too often. */
     private static final long MAX_LIVE_HEAP_MIB = 384;
 
+    /** The process itself, the buffers that Tomcat and the pools keep, and the caches. */
     private static final long MAX_LIVE_HEAP_AFTERWARDS_MIB = 200;
     /** The connections of all ports at their limits. Drives fail if the process cannot open files. */
     private static final long MAX_DESCRIPTORS = 4_000;
@@ -162,7 +163,7 @@ class HostileClientsIT {
                 .as("errors in the log")
                 .isEmpty();
         awaitRecovery(process, before);
-        awaitConsole(attacked.target());
+        awaitConsole(attacked.target(), process);
         if (!inTime) {
             attack(scenario, attacked, true);
         }
@@ -200,7 +201,7 @@ class HostileClientsIT {
     }
 
     /** The console may refuse requests during an attack on itself, but not afterwards. */
-    private static void awaitConsole(Target target) {
+    private static void awaitConsole(Target target, SuiteProcess process) {
         Deadline end = Deadline.after(RECOVERY);
         int status = 0;
         while (status != 200 && !end.hasPassed()) {
@@ -212,7 +213,9 @@ class HostileClientsIT {
                 end.pause(ROUND_PAUSE);
             }
         }
-        assertThat(status).as("status of the console after the attack").isEqualTo(200);
+        assertThat(status)
+                .as(() -> "status of the console after the attack; errors in the log: " + process.errors())
+                .isEqualTo(200);
     }
 
     private static void awaitRecovery(SuiteProcess process, Footprint before) throws Exception {
@@ -234,6 +237,8 @@ class HostileClientsIT {
             heap = Footprint.heapMiB(process.handle());
         }
         System.out.println("  afterwards: " + now + ", " + heap + " MiB of live heap; before: " + before);
-        assertThat(heap).as("MiB of live heap after the attack").isLessThan(MAX_LIVE_HEAP_AFTERWARDS_MIB);
+        assertThat(heap)
+                .as(() -> "MiB of live heap after the attack\n" + Footprint.largestClasses(process.handle()))
+                .isLessThan(MAX_LIVE_HEAP_AFTERWARDS_MIB);
     }
 }

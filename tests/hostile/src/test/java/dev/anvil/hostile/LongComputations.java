@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
  * compared with all patterns of a large policy, and completions of uploads with ten thousand parts.
  */
 final class LongComputations implements Attack {
-    /** Together they need about half a minute of processor time, and continue when the client has gone. */
-    private static final int AT_ONCE = 24;
+    /** Together they need about ten seconds of processor time, and continue when the client has gone. */
+    private static final int AT_ONCE = 8;
 
     private static final int KEYS = 1_000;
     private static final int PARTS = 10_000;

@@ -41,6 +41,8 @@ final class SuiteProcess implements AutoCloseable {
         command.add(ProcessHandle.current().info().command().orElseThrow());
         // The options of the command anvil, which include -Xmx512m.
         command.add("@" + Path.of(System.getProperty("basedir", "."), "..", "..", "standalone", "jvm-options"));
+        // Otherwise a full collection leaves up to 5 % of the heap as garbage, which would count as live.
+        command.add("-XX:MarkSweepDeadRatio=0");
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.addAll(List.of("dev.anvil.standalone.StandaloneApplication", "up", "--data", data.toString()));
         for (String port : List.of("--api", "--s3", "--management", "--console")) {
