@@ -11,7 +11,7 @@ public final class ServedDatabase implements AutoCloseable {
     private final FailFastDataSource pool;
 
     public ServedDatabase(Schema schema, int connections) {
-        this(schema, connections, TestPostgres.empty().url());
+        this(schema, connections, TestPostgres.migrated(schema).url());
     }
 
     public ServedDatabase(Schema schema, int connections, String url) {

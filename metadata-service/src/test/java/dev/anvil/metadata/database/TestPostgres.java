@@ -1,5 +1,7 @@
 package dev.anvil.metadata.database;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -11,6 +13,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  */
 public final class TestPostgres {
     private static final AtomicInteger DATABASES = new AtomicInteger();
+    private static final Map<Schema, String> TEMPLATES = new ConcurrentHashMap<>();
 
     private final String url;
     private final DataSource dataSource;
@@ -22,19 +25,28 @@ public final class TestPostgres {
 
     /** Creates an empty database. */
     public static TestPostgres empty() {
-        String name = "anvil_" + ProcessHandle.current().pid() + "_" + DATABASES.incrementAndGet();
-        TestServer server = TestServer.running();
-        JdbcClient.create(dataSource(server.url("postgres")))
-                .sql("create database " + name)
-                .update();
-        return new TestPostgres(server.url(name));
+        return new TestPostgres(TestServer.running().url(copyOf("template1")));
     }
 
-    /** Creates a database with the whole schema. */
+    /** Creates a database with the whole schema. It is a copy, which is much faster than the migrations. */
     public static TestPostgres migrated(Schema schema) {
-        TestPostgres database = empty();
-        schema.migrate(database.dataSource());
-        return database;
+        String template = TEMPLATES.computeIfAbsent(schema, TestPostgres::createTemplate);
+        return new TestPostgres(TestServer.running().url(copyOf(template)));
+    }
+
+    private static String createTemplate(Schema schema) {
+        String name = copyOf("template1");
+        schema.migrate(dataSource(TestServer.running().url(name)));
+        return name;
+    }
+
+    /** Returns the name of the new database. */
+    private static String copyOf(String template) {
+        String name = "anvil_" + ProcessHandle.current().pid() + "_" + DATABASES.incrementAndGet();
+        JdbcClient.create(dataSource(TestServer.running().url("postgres")))
+                .sql("create database " + name + " template " + template)
+                .update();
+        return name;
     }
 
     /** Returns the URL in the format of the services' settings: {@code postgres://user:password@host:port/database}. */
