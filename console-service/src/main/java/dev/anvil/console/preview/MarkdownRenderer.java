@@ -32,7 +32,7 @@ final class MarkdownRenderer {
     private static final long MAX_SEARCHED = 2 << 20;
     private static final int MAX_SEARCHED_PER_CHARACTER = 96;
 
-    /** At each line of a paragraph, the parser may copy the list of the earlier lines. One costs as much as this many characters. */
+    /** At each line of a paragraph, the parser may copy the list of the earlier ones. In characters per entry. */
     private static final int COST_OF_COPIED_LINE = 16;
 
     private static final List<TablesExtension> EXTENSIONS = List.of((TablesExtension) TablesExtension.create());

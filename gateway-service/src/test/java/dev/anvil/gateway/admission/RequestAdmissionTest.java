@@ -63,7 +63,7 @@ class RequestAdmissionTest {
     private Thread waiting(RequestAdmission admission, AppId app, int count, Runnable admitted) {
         int before = admission.waiting();
         Thread thread = Thread.ofVirtual().start(() -> {
-            RequestAdmission.Place place = enter(admission, app, count);
+            RequestAdmission.Place _ = enter(admission, app, count);
             admitted.run();
         });
         while (admission.waiting() == before && thread.isAlive()) {
