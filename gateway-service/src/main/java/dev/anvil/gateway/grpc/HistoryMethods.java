@@ -11,6 +11,7 @@ import static dev.anvil.gateway.auth.AppPolicyAction.BUCKET_SNAPSHOT;
 import static dev.anvil.gateway.auth.AppPolicyAction.BUCKET_WRITE;
 import static dev.anvil.gateway.auth.AppPolicyAction.OBJECT_DELETE;
 import static dev.anvil.gateway.auth.AppPolicyAction.OBJECT_LIST;
+import static dev.anvil.gateway.auth.AppPolicyAction.OBJECT_READ;
 import static dev.anvil.gateway.auth.AppPolicyAction.OBJECT_RESTORE;
 import static dev.anvil.gateway.auth.AppPolicyAction.OBJECT_WRITE;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
@@ -96,6 +97,7 @@ final class HistoryMethods {
 
     private static final RequiredPermission DISABLE_ACLS =
             RequiredPermission.of(BUCKET_WRITE, "s3:PutBucketOwnershipControls");
+    private static final RequiredPermission GET_ACL = RequiredPermission.of(OBJECT_READ, "s3:GetObjectAcl");
     private static final RequiredPermission SET_ACL = RequiredPermission.of(OBJECT_WRITE, "s3:PutObjectAcl");
 
     /** A method, and the function that authorizes and forwards its calls. */
@@ -340,6 +342,7 @@ final class HistoryMethods {
         require(caller, RequiredHistoryPermission.toRead(allKeys(base)));
         require(caller, past ? RequiredHistoryPermission.toReadPast(base, allKeys(base)) : List.of());
         requireObjectsOfOtherTenants(caller, base);
+        requireInheritedAcls(caller, base);
         if (request.getCredentials()) {
             if (!request.hasExpiresAfter()) {
                 throw RefusalReason.INVALID_ARGUMENT.failure(
@@ -462,6 +465,13 @@ final class HistoryMethods {
     private void requireFormerAcls(ApiCaller caller, Bucket bucket, Selection selection) {
         if (!authorizer.accessControlOf(bucket).ignoresAcls()) {
             require(caller, RequiredHistoryPermission.of(SET_ACL, selection.in(bucket)));
+        }
+    }
+
+    /** A branch shows the access control lists of inherited objects if they are enabled there later. */
+    private void requireInheritedAcls(ApiCaller caller, Bucket base) {
+        if (!authorizer.accessControlOf(base).ignoresAcls()) {
+            require(caller, RequiredHistoryPermission.of(GET_ACL, allKeys(base)));
         }
     }
 

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No call on the history reaches objects that the caller could not read, write or delete directly. */
 class HistoryMethodsTest {
@@ -139,6 +140,8 @@ class HistoryMethodsTest {
             s3:*                   | Undelete           | false | bucket: 'photos' prefix: 'secret/' options {dry_run: true}
             s3:*                   | Diff               | false | bucket: 'other' other_bucket: 'photos' other_at: 'a' prefix: 'secret/'
             s3:GetObject           | CreateBranch       | false | bucket: 'photos' branch: 'draft'
+            s3:GetObjectTagging    | CreateBranch       | false | bucket: 'photos' branch: 'draft'
+            s3:GetObjectAcl        | CreateBranch       | false | bucket: 'photos' branch: 'draft'
             s3:GetObjectHistory    | CreateBranch       | false | bucket: 'photos' branch: 'draft' at: 'daily'
             s3:PutObject           | CreateBranch       | true  | bucket: 'photos' branch: 'draft'
             s3:PutObject           | Merge              | false | bucket: 'draft'
@@ -171,6 +174,73 @@ class HistoryMethodsTest {
                 .isTrue();
         putBucketPolicy(denial);
         assertThat(allows(user(all, null, null), method, request)).as("bucket").isEqualTo(allowed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'Resource':'arn:aws:s3:::photos/one-key'",
+                "'Resource':'arn:aws:s3:::photos/*.pem'",
+                "'Resource':'arn:aws:s3:::photos/*/priv?te/*'",
+                "'Resource':'arn:aws:s3:::photos/${aws:username}/*'",
+                "'NotResource':'arn:aws:s3:::photos/open/*'",
+                "'Resource':'arn:aws:s3:::photos/*','Condition':{'Null':{'s3:ExistingObjectTag/secret':'false'}}"
+            })
+    void denialThatMayHideAKeyPreventsEveryCopyIntoAnotherBucket(String scope) {
+        for (Map.Entry<String, String> copy : List.of(
+                Map.entry("CreateBranch", "bucket: 'photos' branch: 'draft'"),
+                Map.entry("Restore", "bucket: 'photos' target_bucket: 'other'"),
+                Map.entry("Merge", "bucket: 'photos' target_bucket: 'other'"))) {
+            requireDenialOf("s3:GetObject", scope, copy.getKey(), copy.getValue());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'Resource':'arn:aws:s3:::photos/one-key'",
+                "'Resource':'arn:aws:s3:::photos/*.pem'",
+                "'NotResource':'arn:aws:s3:::photos/open/*'"
+            })
+    void denialThatMayProtectAKeyPreventsMergesAndRestores(String scope) {
+        for (String action : List.of("s3:PutObject", "s3:DeleteObject")) {
+            requireDenialOf(action, scope, "Merge", "bucket: 'draft' overwrite: true");
+            requireDenialOf(action, scope, "Restore", "bucket: 'photos'");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            Diff         | bucket: 'photos' at: 'daily'
+            Diff         | bucket: 'other' other_bucket: 'photos'
+            Merge        | bucket: 'draft' options {dry_run: true}
+            Restore      | bucket: 'photos' options {dry_run: true}
+            Restore      | bucket: 'photos' target_bucket: 'other'
+            Undelete     | bucket: 'photos' options {dry_run: true}
+            CreateBranch | bucket: 'photos' branch: 'draft'
+            """)
+    void callerThatMayListOnlyAPrefixLearnsNoOtherKeys(String method, String request) {
+        requireDenialOf(
+                "s3:ListBucket",
+                "'Resource':'arn:aws:s3:::photos','Condition':{'StringNotLike':{'s3:prefix':'open/*'}}",
+                method,
+                request);
+    }
+
+    /** The call is allowed without the denial, and refused with it in the user's policy or in that of the bucket. */
+    private void requireDenialOf(String action, String scope, String method, String request) {
+        String denial = ("{'Effect':'Deny','Action':'" + action + "'," + scope + "}").replace('\'', '"');
+        ApiCaller unrestricted = user(policy(ALLOW_ALL), null, null);
+        gateway.send("DELETE", "/photos?policy");
+        assertThat(allows(unrestricted, method, request)).as(method).isTrue();
+
+        assertThat(allows(user(policy(ALLOW_ALL, denial), null, null), method, request))
+                .as("%s with the denial in the user's policy", method)
+                .isFalse();
+        putBucketPolicy(denial);
+        assertThat(allows(unrestricted, method, request))
+                .as("%s with the denial in the bucket policy", method)
+                .isFalse();
     }
 
     @ParameterizedTest
@@ -244,6 +314,21 @@ class HistoryMethodsTest {
                 .isFalse();
         assertThat(gateway.as(restricted.app()).send("GET", "/draft/secret/a").status())
                 .isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/photos--at-daily/", "/photos--at-20261224t180000z/"})
+    void denialInThePolicyOfAUserAppliesToThePast(String past) {
+        ApiCaller restricted =
+                user(policy(ALLOW_ALL, statement("Deny", "s3:GetObject", "photos/secret/*")), null, null);
+        gateway.as(restricted.app());
+
+        // The catalogue of this test has no past, so a request that is authorized finds no bucket.
+        assertThat(gateway.send("GET", past + "open/a").code()).isEqualTo("NoSuchBucket");
+        assertThat(gateway.send("GET", past + "secret/a").code()).isEqualTo("AccessDenied");
+        assertThat(gateway.send("PUT", "/other/a", "x-amz-copy-source", past + "secret/a")
+                        .code())
+                .isEqualTo("AccessDenied");
     }
 
     @Test
