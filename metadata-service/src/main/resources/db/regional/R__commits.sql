@@ -40,7 +40,7 @@ declare
 begin
     -- The commonest case is an object of one blob, without versioning and conditions, that is new or replaces one like
     -- it. place_version would do the same at a higher cost. A batch needs one statement for each bucket. For a single
-    -- put, simple statements cost less than the start of that one (CommitSpeedIT).
+    -- put, simple statements cost less than the start of that one (StatementSpeedIT).
     if alone then
         perform lock_bucket(p_buckets[1]), pg_advisory_xact_lock(name_hash(p_buckets[1], p_keys[1]));
         select k.cut, o.size, o.modified, o.since, o::object_version as present into former

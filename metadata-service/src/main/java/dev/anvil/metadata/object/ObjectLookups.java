@@ -48,32 +48,42 @@ public final class ObjectLookups {
                     when o.part_count > 0
                         then pack_parts(o.bucket_id, o.commit_id, o.size, asked.from_byte, asked.length, asked.part)
                 end as layout
-            from unnest(?::uuid[], ?::text[], ?::bigint[], ?::bigint[], ?::integer[]) with ordinality
-                as asked (bucket_id, key, from_byte, length, part, place)
+            from (%s) as asked (bucket_id, key, from_byte, length, part, place)
             left join lateral (%s offset 0) o on true""";
+
+    /** Without arrays, the statement starts faster. */
+    private static final String ONE_REQUEST = "select ?::uuid, ?::text, ?::bigint, ?::bigint, ?::integer, 1";
+
+    /** In the select list, unnest does not store its rows first. */
+    private static final String SEVERAL_REQUESTS = """
+            select %s, unnest(?::text[]), unnest(?::bigint[]), unnest(?::bigint[]), unnest(?::integer[]),
+                generate_series(1, ?)""";
 
     /** The answer is valid only for a bucket whose own rows tell its state, which the same snapshot must show. */
     private static final String CURRENT =
-            LOOK_UP.formatted("(select not (layered or closed) from bucket where bucket_id = %1$s)", """
+            LOOK_UP.formatted("(select not (layered or closed) from bucket where bucket_id = %1$s)", "%2$s", """
             select v.*,
                 case when v.legal_hold is not null or v.retention_mode is not null or v.encryption is not null
                     then protection_of(v) end as extras
             from object_version v where v.bucket_id = %1$s and v.key = asked.key and v.latest""");
 
-    private static final String IN_SEVERAL_BUCKETS = CURRENT.formatted("asked.bucket_id");
+    private static final String IN_SEVERAL_BUCKETS =
+            CURRENT.formatted("asked.bucket_id", SEVERAL_REQUESTS.formatted("unnest(?::uuid[])"));
 
     /** With a parameter, PostgreSQL prepares the scan of one partition instead of all, which takes half the time. */
-    private static final String IN_ONE_BUCKET = CURRENT.formatted("?");
+    private static final String IN_ONE_BUCKET = CURRENT.formatted("?", SEVERAL_REQUESTS.formatted("?::uuid"));
+
+    private static final String ALONE = CURRENT.formatted("?", ONE_REQUEST);
 
     /** For versions by id, the past, branches, and buckets with a running restore or merge. */
-    private static final String ANY_VERSION = LOOK_UP.formatted("true", """
+    private static final String ANY_VERSION = LOOK_UP.formatted("true", ONE_REQUEST, """
             select v.*, protection_of(v) as extras from visible_version(asked.bucket_id, ?, asked.key, ?) v""");
 
-    private record LookupRequest(
+    record LookupRequest(
             BucketId bucket, ObjectKey key, @Nullable ByteSelection bytes) {}
 
     /** @param valid false if the statement cannot answer for this bucket */
-    private record Answer(boolean valid, @Nullable ResolvedVersion version) {}
+    record Answer(boolean valid, @Nullable ResolvedVersion version) {}
 
     private final RegionalDatabase database;
     private final RequestBatcher<LookupRequest, Answer> currentVersions =
@@ -93,7 +103,12 @@ public final class ObjectLookups {
         Answer answer = version == null && bucket.at() == null ? currentVersions.execute(request) : null;
         if (answer == null || !answer.valid()) {
             UUID id = version == null ? null : VersionUuidConverter.toUuid(version);
-            answer = find(ANY_VERSION, List.of(request), List.of(), SqlValues.pointInTime(bucket.at()), id)
+            answer = find(
+                            ANY_VERSION,
+                            List.of(request),
+                            List.of(bucket.value()),
+                            SqlValues.pointInTime(bucket.at()),
+                            id)
                     .getFirst();
         }
         if (answer.version() == null) {
@@ -102,24 +117,33 @@ public final class ObjectLookups {
         return answer.version();
     }
 
-    private List<Answer> findCurrent(List<LookupRequest> requests) {
-        BucketId bucket = requests.getFirst().bucket();
-        return requests.stream().allMatch(request -> request.bucket().equals(bucket))
-                ? find(IN_ONE_BUCKET, requests, List.of(bucket.value()), bucket.value())
-                : find(IN_SEVERAL_BUCKETS, requests, List.of());
+    /** Executes one batch. */
+    List<Answer> findCurrent(List<LookupRequest> requests) {
+        UUID[] buckets = new UUID[requests.size()];
+        boolean oneBucket = true;
+        for (int i = 0; i < buckets.length; i++) {
+            buckets[i] = requests.get(i).bucket().value();
+            oneBucket &= buckets[i].equals(buckets[0]);
+        }
+        return oneBucket
+                ? find(
+                        buckets.length == 1 ? ALONE : IN_ONE_BUCKET,
+                        requests,
+                        List.of(buckets[0], buckets[0]),
+                        buckets[0])
+                : find(IN_SEVERAL_BUCKETS, requests, List.<Object>of((Object) buckets));
     }
 
+    /** The first parameters end with the bucket, or the buckets, of the requests. */
     private List<Answer> find(
-            String sql, List<LookupRequest> requests, List<UUID> firstParameters, @Nullable Object... lastParameters) {
+            String sql, List<LookupRequest> requests, List<?> firstParameters, @Nullable Object... lastParameters) {
         int count = requests.size();
-        UUID[] buckets = new UUID[count];
         String[] keys = new String[count];
         Long[] offsets = new Long[count];
         Long[] lengths = new Long[count];
         Integer[] parts = new Integer[count];
         for (int i = 0; i < count; i++) {
             LookupRequest request = requests.get(i);
-            buckets[i] = request.bucket().value();
             keys[i] = request.key().value();
             ByteSelection bytes = request.bytes();
             if (bytes != null) {
@@ -129,7 +153,11 @@ public final class ObjectLookups {
             }
         }
         List<@Nullable Object> parameters = new ArrayList<>(firstParameters);
-        Collections.addAll(parameters, buckets, keys, offsets, lengths, parts);
+        if (count == 1) {
+            Collections.addAll(parameters, keys[0], offsets[0], lengths[0], parts[0]);
+        } else {
+            Collections.addAll(parameters, keys, offsets, lengths, parts, count);
+        }
         Collections.addAll(parameters, lastParameters);
         return database.statement(jdbc -> jdbc.sql(sql).params(parameters).query(rows -> {
             Answer[] answers = new Answer[count];

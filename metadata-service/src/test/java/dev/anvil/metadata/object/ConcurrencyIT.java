@@ -20,7 +20,9 @@ import dev.anvil.catalogue.multipart.UploadCompletion;
 import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.object.ObjectLookups.LookupRequest;
 import dev.anvil.model.BucketId;
+import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
@@ -104,6 +106,38 @@ class ConcurrencyIT {
             }
             assertThat(run(readers)).hasSize(CLIENTS);
         }
+    }
+
+    /** A batch has one statement for one key, one for several keys of a bucket, and one for several buckets. */
+    @Test
+    void eachLookUpOfABatchHasItsOwnAnswer() {
+        try (RegionalCatalogue catalogue = new RegionalCatalogue()) {
+            BucketId first = catalogue.bucket(Versioning.OFF);
+            BucketId second = catalogue.bucket(Versioning.OFF);
+            catalogue.put(first, "a", 1);
+            catalogue.put(first, "b", 2);
+            catalogue.put(second, "a", 3);
+            LookupRequest head = new LookupRequest(first, new ObjectKey("a"), null);
+            LookupRequest get = new LookupRequest(first, new ObjectKey("b"), ByteSelection.ALL);
+            LookupRequest missing = new LookupRequest(first, new ObjectKey("c"), ByteSelection.ALL);
+            LookupRequest other = new LookupRequest(second, new ObjectKey("a"), ByteSelection.ALL);
+
+            assertThat(answers(catalogue, get)).containsExactly("2 bytes, 1 blobs");
+            assertThat(answers(catalogue, get, missing, head, get))
+                    .containsExactly("2 bytes, 1 blobs", "none", "1 bytes, 0 blobs", "2 bytes, 1 blobs");
+            assertThat(answers(catalogue, head, other, missing))
+                    .containsExactly("1 bytes, 0 blobs", "3 bytes, 1 blobs", "none");
+        }
+    }
+
+    private static List<String> answers(RegionalCatalogue catalogue, LookupRequest... batch) {
+        List<ObjectLookups.Answer> answers = catalogue.lookups.findCurrent(List.of(batch));
+        assertThat(answers).allMatch(ObjectLookups.Answer::valid);
+        return answers.stream()
+                .map(answer -> answer.version() instanceof ObjectVersion object
+                        ? object.size() + " bytes, " + object.parts().size() + " blobs"
+                        : "none")
+                .toList();
     }
 
     @Test
