@@ -6,16 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.gson.JsonObject;
 import dev.anvil.cli.AnvilCli;
 import dev.anvil.client.Json;
+import dev.anvil.runtime.setting.PostgresUrl;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -135,6 +140,28 @@ class HistoryCommandsIT {
                 .contains("3 objects");
         assertThat(content("restored-copy")).isEqualTo(before);
         assertThat(anvil("bucket history restored")).containsPattern("restore +in/ +done");
+        assertThat(anvil("admin audit")).containsPattern("bucket.restore +restored +restored/in/ as it was at");
+    }
+
+    @Test
+    void massDeletionIsReportedWithTheCommandThatUndoesIt() throws Exception {
+        Map<String, String> objects = IntStream.range(0, 120).boxed().collect(Collectors.toMap(i -> "k" + i, _ -> "a"));
+        create("emptied", objects);
+        objects.keySet().forEach(key -> delete("emptied", key));
+        // The upkeep would do this within half a minute.
+        PostgresUrl url = PostgresUrl.parse("REGIONAL_DATABASE_URL", up.env("REGIONAL_DATABASE_URL"));
+        try (Connection connection = DriverManager.getConnection(url.jdbcUrl(), url.user(), url.password());
+                Statement statement = connection.createStatement()) {
+            statement.execute(
+                    "begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
+        }
+
+        String output = anvil("bucket history emptied");
+        assertThat(output).contains("warning: 120 objects were deleted or overwritten");
+        undo(output);
+
+        assertThat(content("emptied")).isEqualTo(objects);
+        assertThat(anvil("bucket history emptied")).doesNotContain("warning");
     }
 
     @Test
@@ -214,6 +241,7 @@ class HistoryCommandsIT {
         undo(output);
         assertThat(content("published")).isEqualTo(Map.of("index", "hotfix", "style", "old"));
 
+        assertThat(anvil("admin audit")).containsPattern("branch.merge +published +started from published-next, overw");
         assertThat(anvil("bucket branch list published")).contains("published-next");
         anvil("bucket branch delete published-next");
         assertThat(anvil("bucket branch list published")).startsWith("no branches");

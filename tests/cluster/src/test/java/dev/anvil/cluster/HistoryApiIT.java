@@ -30,15 +30,18 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ObjectAttributes;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -116,6 +119,37 @@ class HistoryApiIT {
                 .destinationBucket("photos")
                 .destinationKey("cat"));
         assertThat(get("photos", "cat")).isEqualTo("meow");
+    }
+
+    @Test
+    void encryptedObjectsStayReadableInSnapshotsBranchesAndAfterAMerge() throws Exception {
+        s3.createBucket(b -> b.bucket("vault"));
+        putEncrypted("vault", "first");
+        String past = createSnapshotByGrpc("vault", "daily");
+        call("vault", "CreateBranch", "{'branch':'vault-next'}");
+        assertEncrypted("vault-next", "first");
+
+        putEncrypted("vault-next", "second");
+        change("vault-next", "vault", "Merge", "");
+        call("vault-next", "DeleteBranch", "");
+        assertEncrypted("vault", "second");
+        assertEncrypted(past, "first");
+
+        change("vault", "vault", "Restore", "{'at':'daily'}");
+        assertEncrypted("vault", "first");
+    }
+
+    private static void putEncrypted(String bucket, String content) {
+        s3.putObject(
+                b -> b.bucket(bucket).key("secret").serverSideEncryption(ServerSideEncryption.AES256),
+                RequestBody.fromString(content));
+    }
+
+    private static void assertEncrypted(String bucket, String content) {
+        ResponseBytes<GetObjectResponse> object =
+                s3.getObjectAsBytes(b -> b.bucket(bucket).key("secret"));
+        assertThat(object.asUtf8String()).isEqualTo(content);
+        assertThat(object.response().serverSideEncryption()).isEqualTo(ServerSideEncryption.AES256);
     }
 
     @Test

@@ -30,6 +30,7 @@ import dev.anvil.client.Rebalancing;
 import dev.anvil.console.ConsoleApplication;
 import dev.anvil.console.bucket.BucketSettingDocument;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.runtime.setting.PostgresUrl;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -41,6 +42,10 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -898,6 +903,27 @@ class ConsoleIT {
         assertNames("a.txt", "b.txt");
         link("a.txt").click();
         assertThat(content().locator("pre")).hasText("overwritten");
+    }
+
+    @Test
+    void massDeletionIsShownWithAButtonThatUndoesIt() throws SQLException {
+        List<String> keys = IntStream.range(100, 220).mapToObj(i -> i + ".txt").toList();
+        createPlainBucket("emptied", keys.toArray(String[]::new)).delete("emptied", keys);
+        // The upkeep would do this within half a minute.
+        PostgresUrl url = PostgresUrl.parse("REGIONAL_DATABASE_URL", store.value("REGIONAL_DATABASE_URL"));
+        try (Connection connection = DriverManager.getConnection(url.jdbcUrl(), url.user(), url.password());
+                Statement statement = connection.createStatement()) {
+            statement.execute(
+                    "begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
+        }
+
+        page.reload();
+        assertThat(page.getByText("120 files were deleted or overwritten")).isVisible();
+        click("Undo");
+        clickInDialog("Restore");
+
+        assertThat(link("100.txt")).isVisible();
+        assertThat(page.getByText("That is unusual")).hasCount(0);
     }
 
     @Test
