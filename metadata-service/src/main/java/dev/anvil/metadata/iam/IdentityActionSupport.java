@@ -6,7 +6,7 @@ import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.metadata.identity.IdentityRows;
-import dev.anvil.metadata.identity.LastAdministratorGuard;
+import dev.anvil.metadata.tenant.LastAdministratorGuard;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.IamErrorCode;
 import java.util.List;

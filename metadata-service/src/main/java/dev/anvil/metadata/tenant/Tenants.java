@@ -30,6 +30,7 @@ public final class Tenants {
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;
     private final ChangeNotifier notifier;
+    private final LastAdministratorGuard administratorGuard;
     private final InstantSource clock;
 
     Tenants(
@@ -38,12 +39,14 @@ public final class Tenants {
             @Global JdbcClient jdbc,
             @Global TransactionTemplate transactions,
             ChangeNotifier notifier,
+            LastAdministratorGuard administratorGuard,
             InstantSource clock) {
         this.rows = rows;
         this.aggregates = aggregates;
         this.jdbc = jdbc;
         this.transactions = transactions;
         this.notifier = notifier;
+        this.administratorGuard = administratorGuard;
         this.clock = clock;
     }
 
@@ -124,7 +127,7 @@ public final class Tenants {
         });
     }
 
-    /** Deletes the tenant with its users, groups, roles and policies. Fails while the tenant has buckets. */
+    /** Deletes the tenant with its users, groups, roles and policies. Fails while the tenant has buckets or the last super-admin. */
     public void delete(TenantName name) {
         transactions.executeWithoutResult(_ -> {
             UUID id = jdbc.sql("select tenant_id from tenant where name = ? for update")
@@ -136,7 +139,14 @@ public final class Tenants {
                 throw RefusalReason.TENANT_NOT_EMPTY.failure(
                         "tenant '" + name + "' still owns buckets: delete them first");
             }
+            // After the lock of the tenant, as in the actions of IAM.
+            administratorGuard.lock();
+            boolean hadAdministrator = administratorGuard.anyAdministrator();
             jdbc.sql("delete from tenant where tenant_id = ?").param(id).update();
+            if (hadAdministrator && !administratorGuard.anyAdministrator()) {
+                throw RefusalReason.LAST_ADMIN.failure("tenant '" + name + "' has the last enabled super-admin:"
+                        + " assign the role to an app of another tenant first");
+            }
             notifier.identitiesChanged(id);
         });
     }

@@ -2,6 +2,7 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.metadata.rpc.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.metadata.database.Schema;
@@ -22,6 +23,7 @@ import dev.anvil.metadata.v1.Credential;
 import dev.anvil.metadata.v1.DeleteAppRequest;
 import dev.anvil.metadata.v1.DeleteRegionRequest;
 import dev.anvil.metadata.v1.DeleteSettingRequest;
+import dev.anvil.metadata.v1.DeleteTenantRequest;
 import dev.anvil.metadata.v1.GetBucketUsageRequest;
 import dev.anvil.metadata.v1.GetTaskRequest;
 import dev.anvil.metadata.v1.GetTenantUsageRequest;
@@ -226,10 +228,13 @@ class AdministrationIT {
     void lastAdministratorCannotBeRemoved() {
         try (RunningService fresh = RunningService.start(TestPostgres.empty(), TestPostgres.empty())) {
             var freshApps = AppCatalogueGrpc.newBlockingStub(fresh.channel());
-            var _ = TenantCatalogueGrpc.newBlockingStub(fresh.channel())
-                    .createTenant(
-                            CreateTenantRequest.newBuilder().setName(tenant).build());
+            var freshTenants = TenantCatalogueGrpc.newBlockingStub(fresh.channel());
+            var _ = freshTenants.createTenant(
+                    CreateTenantRequest.newBuilder().setName(tenant).build());
             createApp(freshApps, "root", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
+            DeleteTenantRequest deletion =
+                    DeleteTenantRequest.newBuilder().setName(tenant).build();
+            assertRefused(RefusalReason.LAST_ADMIN, () -> freshTenants.deleteTenant(deletion));
             UpdateAppRequest.Builder root =
                     UpdateAppRequest.newBuilder().setTenant(tenant).setName("root");
             assertRefused(
@@ -252,6 +257,14 @@ class AdministrationIT {
                             .listAdministrators(ListAdministratorsRequest.getDefaultInstance())
                             .getAppsList())
                     .hasSize(2);
+            var _ = freshTenants.createTenant(
+                    CreateTenantRequest.newBuilder().setName("successor").build());
+            var _ = freshApps.createApp(CreateAppRequest.newBuilder()
+                    .setTenant("successor")
+                    .setName("root")
+                    .setAdminRole(AdminRole.ADMIN_ROLE_SUPER_ADMIN)
+                    .build());
+            assertThatNoException().isThrownBy(() -> freshTenants.deleteTenant(deletion));
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.anvil.metadata.identity;
+package dev.anvil.metadata.tenant;
 
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
@@ -24,14 +24,18 @@ public final class LastAdministratorGuard {
     }
 
     public void requireRemainingAdministrator() {
-        boolean exists = jdbc.sql("""
+        if (!anyAdministrator()) {
+            throw RefusalReason.LAST_ADMIN.failure(
+                    "this is the last enabled app with the role super-admin: assign the role to another app first");
+        }
+    }
+
+    /** Returns whether a super-admin can sign in. */
+    boolean anyAdministrator() {
+        return jdbc.sql("""
                         select exists (select from identity join access_key on user_id = identity_id
                             where admin_role = 'SUPER_ADMIN' and enabled and policy is null
                                 and (expires is null or expires > now())
                                 and (valid_until is null or valid_until > now()))""").query(Boolean.class).single();
-        if (!exists) {
-            throw RefusalReason.LAST_ADMIN.failure(
-                    "this is the last enabled app with the role super-admin: assign the role to another app first");
-        }
     }
 }
