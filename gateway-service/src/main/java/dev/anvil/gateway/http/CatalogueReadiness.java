@@ -17,7 +17,7 @@ record CatalogueReadiness(ObjectProvider<CatalogueAvailability> catalogues) impl
     }
 
     @Override
-    public Optional<String> warning() {
+    public Optional<String> writeProblem() {
         return catalogues.stream().anyMatch(CatalogueAvailability::isFull)
                 ? Optional.of("the file system of the databases is nearly full: objects can be read and deleted, but"
                         + " nothing can be added")

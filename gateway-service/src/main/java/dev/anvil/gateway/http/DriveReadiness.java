@@ -19,7 +19,7 @@ record DriveReadiness(ObjectProvider<PlacementViewSource> views) implements Read
     }
 
     @Override
-    public Optional<String> warning() {
+    public Optional<String> writeProblem() {
         return problem().isEmpty()
                         && views.stream().anyMatch(view -> !view.current().acceptsBlobs())
                 ? Optional.of("new objects cannot be stored, because too many drives are full, failed or drained")

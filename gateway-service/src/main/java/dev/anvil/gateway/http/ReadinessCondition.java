@@ -8,8 +8,8 @@ public interface ReadinessCondition {
     /** Describes the problem, or returns empty. */
     Optional<String> problem();
 
-    /** Describes what operators should know although requests can be served, or returns empty. */
-    default Optional<String> warning() {
+    /** Describes why nothing can be added although reads and deletions are served, or returns empty. */
+    default Optional<String> writeProblem() {
         return Optional.empty();
     }
 }

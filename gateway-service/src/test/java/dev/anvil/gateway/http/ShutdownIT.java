@@ -29,7 +29,8 @@ final class ShutdownIT {
         }
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.body())
-                .isEqualTo("{\"ready\":false,\"reasons\":[\"this gateway is starting or stopping\"]}\n");
+                .isEqualTo(
+                        "{\"ready\":false,\"writable\":false,\"reasons\":[\"this gateway is starting or stopping\"]}\n");
         assertThat(answer.header("Connection")).isEqualTo("close");
         assertThat(readiness(management)).isEqualTo(503);
         stopping.join();

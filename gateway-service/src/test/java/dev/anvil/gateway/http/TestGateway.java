@@ -8,6 +8,7 @@ import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.cache.CredentialDirectory;
 import dev.anvil.gateway.cache.RoleDirectory;
+import dev.anvil.gateway.catalogue.CatalogueAvailability;
 import dev.anvil.gateway.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.catalogue.RegionDirectory;
 import dev.anvil.gateway.catalogue.RoleSource;
@@ -85,6 +86,10 @@ final class TestGateway implements AutoCloseable {
 
     MemoryStore store() {
         return store;
+    }
+
+    void setCatalogueFull(boolean full) {
+        context.getBean(ReachableCatalogue.class).full = full;
     }
 
     int s3Port() {
@@ -243,8 +248,22 @@ final class TestGateway implements AutoCloseable {
         }
 
         @Bean
-        ReadinessCondition readinessCheck() {
-            return () -> Optional.empty();
+        ReachableCatalogue catalogueAvailability() {
+            return new ReachableCatalogue();
+        }
+    }
+
+    static final class ReachableCatalogue implements CatalogueAvailability {
+        private volatile boolean full;
+
+        @Override
+        public Optional<String> problem() {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean isFull() {
+            return full;
         }
     }
 }

@@ -52,6 +52,26 @@ class WireIT {
         gateway.close();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "/ready, 200",
+        "/minio/health/ready, 200",
+        "/minio/health/cluster/read, 200",
+        "/ready/write, 503",
+        "/minio/health/cluster, 503"
+    })
+    void fullStoreIsReadyForReadsButNotWritable(String path, int status) throws IOException {
+        try (RawClient client = client()) {
+            assertThat(client.exchange(get(path)).status()).isEqualTo(200);
+            gateway.setCatalogueFull(true);
+            Response full = client.exchange(get(path));
+            assertThat(full.status()).isEqualTo(status);
+            assertThat(full.body()).contains("\"ready\":true,\"writable\":false", "nothing can be added");
+        } finally {
+            gateway.setCatalogueFull(false);
+        }
+    }
+
     @Test
     void answersTheLivenessCheck() throws IOException {
         try (RawClient client = client()) {
@@ -59,7 +79,8 @@ class WireIT {
                 assertThat(response.status()).isEqualTo(200);
                 assertThat(response.header("Content-Type")).startsWith("text/plain");
             });
-            assertThat(client.exchange(get("/ready")).body()).isEqualTo("{\"ready\":true,\"reasons\":[]}\n");
+            assertThat(client.exchange(get("/ready")).body())
+                    .isEqualTo("{\"ready\":true,\"writable\":true,\"reasons\":[]}\n");
             assertThat(client.exchange(get("/minio/health/live")).status()).isEqualTo(200);
             assertThat(client.exchange(get("/minio/health/cluster")).status()).isEqualTo(200);
             assertThat(client.exchange(get("/minio/health/other")).status()).isNotEqualTo(200);

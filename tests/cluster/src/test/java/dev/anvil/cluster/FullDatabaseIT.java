@@ -79,7 +79,7 @@ class FullDatabaseIT {
                     .allSatisfy(addition -> assertThat(statusOf(addition)).isEqualTo(INSUFFICIENT_STORAGE));
             HttpResponse<String> ready = ready(suite);
             assertThat(ready.statusCode()).isEqualTo(200);
-            assertThat(ready.body()).contains("\"warnings\":[\"", "nearly full");
+            assertThat(ready.body()).contains("\"writable\":false", "\"warnings\":[\"", "nearly full");
             objects.delete(s3, "object-0");
 
             // The other files also take what the reserve gives back.
