@@ -9,18 +9,21 @@ exec_client() {
     shift 4
     # Java decodes arguments and the names of files by the locale, which is ASCII in cron jobs and containers.
     case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac
-    set -- -jar "$jar" "$@"
+    classes=$jar
+    set -- dev.anvil.cli.AnvilCli "$@"
     # shellcheck disable=SC3067  # dash, bash and BusyBox have -O.
     if [ -e "$aot" ] && [ ! -O "$aot" ]; then
         # A cache contains code, so that of another user is neither used nor written, for example after sudo -E.
         :
     elif [ -e "$aot/client.aot" ]; then
+        classes=$aot/picocli.jar:$jar
         set -- -XX:AOTCache="$aot/client.aot" -Xlog:aot=off -Xlog:cds=off "$@"
     elif [ ! -e "$aot/failed" ]; then
         (train_client &) >/dev/null 2>&1 </dev/null
     fi
+    # Most methods that the JVM would compile by default are not called again before the command ends.
     # shellcheck disable=SC2086  # ANVIL_JAVA_OPTS is a list of options.
-    exec "$java" "@$options" ${ANVIL_JAVA_OPTS:-} "$@"
+    exec "$java" "@$options" -XX:CompileThresholdScaling=10 ${ANVIL_JAVA_OPTS:-} -cp "$classes" "$@"
 }
 
 train_client() {
@@ -29,8 +32,12 @@ train_client() {
     flock -n 9 && [ ! -e "$aot/client.aot" ] || exit 0
     rm -rf "$aot/new"
     mkdir "$aot/new"
-    if nice "$java" "@$options" -XX:AOTCacheOutput="$aot/new/client.aot" \
-        -cp "$jar" dev.anvil.cli.training.AotCacheTrainingRun "$aot/new/data" >"$aot/training-run.log" 2>&1; then
+    # With the profiles of methods in the cache, each command would compile all that the training run has used.
+    if {
+        nice "$java" "@$options" -cp "$jar" dev.anvil.cli.training.ClassFileUpgrader "$aot/picocli.jar" &&
+            nice "$java" "@$options" -XX:AOTCacheOutput="$aot/new/client.aot" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining \
+                -cp "$aot/picocli.jar:$jar" dev.anvil.cli.training.AotCacheTrainingRun "$aot/new/data"
+    } >"$aot/training-run.log" 2>&1; then
         mv "$aot/new/client.aot" "$aot/"
     elif [ $? -lt 128 ]; then
         # Only a run that a signal has ended is repeated.

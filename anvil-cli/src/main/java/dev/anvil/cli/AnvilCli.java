@@ -27,7 +27,9 @@ public final class AnvilCli {
 
     public static int execute(String... arguments) {
         GRPC_LOGGER.setLevel(Level.OFF);
-        return commandLine(arguments).execute(arguments);
+        // The option belongs to the root command, which would be created with all subcommands.
+        String[] words = List.of(arguments).equals(List.of("--version")) ? new String[] {"version"} : arguments;
+        return commandLine(words).execute(words);
     }
 
     /** Returns the client commands that these arguments need; without arguments all of them. */

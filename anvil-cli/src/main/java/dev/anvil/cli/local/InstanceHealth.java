@@ -36,6 +36,8 @@ record InstanceHealth(
     private static final Pattern MEMORY = Pattern.compile(
             "^anvil_memory_account_(used|limit)_bytes\\{account=\"([^\"]+)\",area=\"([^\"]+)\"[^}]*} (\\S+)",
             Pattern.MULTILINE);
+    private static final String METRICS =
+            "anvil_coder,anvil_memory_account_used_bytes,anvil_memory_account_limit_bytes";
     private static final String WARNING = "warning";
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -44,7 +46,7 @@ record InstanceHealth(
         if (url.isEmpty()) {
             return parse("", "");
         }
-        return parse(get(url + "/actuator/health"), get(url + "/actuator/prometheus"));
+        return parse(get(url + "/actuator/health"), get(url + "/actuator/prometheus?includedNames=" + METRICS));
     }
 
     static InstanceHealth parse(String health, String metrics) {

@@ -7,11 +7,11 @@ import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.instance.SupervisorPidFile;
-import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.Rebalancing;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Determines the state of an instance: its data folder shows whether it runs, and its gateway reports the cluster. */
@@ -50,7 +50,14 @@ final class InstanceStatusReader {
         // A node without a gateway cannot report the cluster, and one without an access key cannot be asked.
         boolean hasView = env.get(InstanceVariableNames.ENDPOINT).isPresent()
                 && env.get(InstanceVariableNames.ACCESS_KEY_ID).isPresent();
-        Optional<ClusterInfo> view = hasView ? fetch(AdminServiceClient::clusterView) : Optional.empty();
+        Optional<ClusterInfo> view = Optional.empty();
+        Optional<Rebalancing> rebalancing = Optional.empty();
+        if (hasView) {
+            try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
+                view = fetch(server.administration()::clusterView);
+                rebalancing = view.flatMap(_ -> fetch(server.administration()::rebalancing));
+            }
+        }
         List<InstanceStatus.Drive> drives =
                 view.map(InstanceStatusReader::drives).orElse(List.of());
         InstanceHealth health =
@@ -76,7 +83,7 @@ final class InstanceStatusReader {
                 view.map(cluster -> DriveSpace.of(cluster.nodes())).orElse(null),
                 view.flatMap(cluster -> FailureTolerance.of(cluster.nodes())).orElse(null),
                 health.coder(),
-                view.flatMap(_ -> fetch(AdminServiceClient::rebalancing)).orElse(null),
+                rebalancing.orElse(null),
                 Stream.concat(view.map(ClusterInfo::warnings).orElse(List.of()).stream(), health.warnings().stream())
                         .toList());
     }
@@ -87,9 +94,9 @@ final class InstanceStatusReader {
                 .orElse(Instant.EPOCH);
     }
 
-    private <T> Optional<T> fetch(Function<AdminServiceClient, T> call) {
-        try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
-            return Optional.of(call.apply(server.administration()));
+    private static <T> Optional<T> fetch(Supplier<T> call) {
+        try {
+            return Optional.of(call.get());
         } catch (StatusRuntimeException _) {
             return Optional.empty();
         }

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.cli.training;
+
+import org.jspecify.annotations.NullMarked;
