@@ -357,7 +357,8 @@ class ObjectCommandsIT {
         assertThat(refused("cp ~/file s3://cli-no-such-bucket/"))
                 .contains("~/file to s3://cli-no-such-bucket/file: unknown bucket");
         assertThat(refused("cp ~/file cli-messages/")).contains("write s3://cli-messages");
-        assertThat(refused("cp s3://cli-messages/docs/a ~/file/a")).contains("~/file");
+        assertThat(refused("cp s3://cli-messages/docs/a ~/file/a")).contains("cannot create the folder ~/file");
+        assertThat(refused("ls --endpoint 127.0.0.1:1")).contains("http://127.0.0.1:1: the server is unreachable");
         for (String command : List.of("ls", "admin tenants list", "cp -r ~ s3://cli-messages")) {
             assertThat(refused(command + " --endpoint " + up.env("ANVIL_S3_ENDPOINT")))
                     .contains("port of S3 alone", "50051");

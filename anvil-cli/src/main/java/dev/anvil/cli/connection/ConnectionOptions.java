@@ -1,6 +1,7 @@
 package dev.anvil.cli.connection;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.GatewayConnection;
 import io.grpc.Status;
 import java.net.URI;
@@ -64,18 +65,18 @@ public final class ConnectionOptions {
                 .orElseGet(() -> settings().url());
     }
 
-    /** Returns a better message than that of the failure if the command has used a port without gRPC. */
+    /** Returns a message with the address if the server was unavailable, or its port does not serve gRPC. */
     public static Optional<String> diagnose(CommandSpec command, Throwable failure) {
         if (Status.fromThrowable(failure).getCode() != Status.Code.UNAVAILABLE) {
             return Optional.empty();
         }
         return in(command)
                 .map(ConnectionOptions::settings)
-                .filter(ConnectionSettings::speaksOnlyHttp1)
-                .map(server ->
-                        server.url() + " serves only HTTP/1.1, like the port of S3 alone (9000). This command needs"
+                .map(server -> server.speaksOnlyHttp1()
+                        ? server.url() + " serves only HTTP/1.1, like the port of S3 alone (9000). This command needs"
                                 + " the port of gRPC and S3, which is 50051 by default: --endpoint " + server.host()
-                                + ":50051");
+                                + ":50051"
+                        : server.url() + ": " + ErrorMessageFormatter.of(failure));
     }
 
     private static Optional<ConnectionOptions> in(CommandSpec command) {

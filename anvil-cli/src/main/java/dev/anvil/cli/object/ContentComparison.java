@@ -10,12 +10,13 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Decides whether {@code sync} can skip a file or an object. Files are read only if their times leave a doubt.
+ * Decides whether {@code sync} can skip a file or an object.
  *
- * @param trustTimes false to read all files whose size is that of the object
+ * @param trustDownloads whether a file that has the size and the exact time of its object is skipped without reading it
+ * @param trustOlderFiles whether a file to upload is skipped without reading it if its object is newer
  * @param partBytes the size of the parts with which files are uploaded
  */
-record ContentComparison(boolean trustTimes, long partBytes) {
+record ContentComparison(boolean trustDownloads, boolean trustOlderFiles, long partBytes) {
     /** The clocks of this machine and of the server may differ. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(15);
 
@@ -30,14 +31,14 @@ record ContentComparison(boolean trustTimes, long partBytes) {
                 case TransferItem.StoredObject copy ->
                     object.entry().etag().equals(copy.entry().etag());
                 case TransferItem.LocalFile file ->
-                    (trustTimes && wasDownloaded(file, object))
+                    (trustDownloads && wasDownloaded(file, object))
                             || hasTag(file, object.entry().etag());
                 default -> false;
             };
         }
         return source instanceof TransferItem.LocalFile file
                 && target instanceof TransferItem.StoredObject object
-                && ((trustTimes && isOlder(file, object))
+                && ((trustOlderFiles && isOlder(file, object))
                         || hasTag(file, object.entry().etag()));
     }
 

@@ -2,11 +2,9 @@ package dev.anvil.cli.object;
 
 import dev.anvil.client.ClientFailure;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Uploads, downloads, or copies on the server. */
 @Command(
@@ -16,6 +14,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         footer = {
             "",
+            "The target of a single file may be a folder. - is standard input or output.",
             "A file appears when it is complete. After an interruption, the same command continues a large file.",
             "",
             "Examples:",
@@ -24,27 +23,7 @@ import picocli.CommandLine.Parameters;
             "  pg_dump mydb | anvil cp - s3://backups/mydb.sql",
             "  anvil cp --version-id ID s3://photos/cat.jpg s3://photos/cat.jpg"
         })
-public final class CopyCommand implements Callable<Integer> {
-    @Parameters(
-            index = "0",
-            paramLabel = "SOURCE",
-            converter = TransferLocation.Converter.class,
-            description = "A file, s3://BUCKET/KEY, or - for standard input.")
-    private TransferLocation source = new TransferLocation.Pipe();
-
-    @Parameters(
-            index = "1",
-            paramLabel = "TARGET",
-            converter = TransferLocation.Converter.class,
-            description = "The same, or a folder. - is standard output.")
-    private TransferLocation target = new TransferLocation.Pipe();
-
-    @Mixin
-    private final BulkTransferOptions folders = new BulkTransferOptions();
-
-    @Mixin
-    private final TransferMixin transfers = new TransferMixin();
-
+public final class CopyCommand extends TransferCommand {
     @Option(
             names = {"-r", "--recursive"},
             description = "Copy the content of a folder into the target.")
@@ -61,7 +40,6 @@ public final class CopyCommand implements Callable<Integer> {
         if (!version.id().isEmpty()) {
             throw new ClientFailure("--version-id applies to one object: omit -r");
         }
-        return transfers.folder(
-                source, target, folders, "copied", (transfer, from, to) -> transfer.copy(from, to, false));
+        return transferFolder("copied", (transfer, from, to) -> transfer.copy(from, to, false));
     }
 }

@@ -66,7 +66,7 @@ final class FileDownload {
         if (deletesSource) {
             requireFreeName();
         }
-        Files.createDirectories(folder);
+        LocalFolder.create(folder);
         Object opened;
         try {
             opened = preparePartial(partial);

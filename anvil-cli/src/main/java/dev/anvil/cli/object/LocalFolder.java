@@ -23,6 +23,15 @@ record LocalFolder(Path root) implements TransferFolder {
     /** @param name ends with a slash for a folder, so that the order of a depth-first search is that of the keys */
     private record Child(String name, Path path) {}
 
+    /** Creates a folder with its parents, unless it exists. */
+    static void create(Path folder) throws IOException {
+        try {
+            Files.createDirectories(folder);
+        } catch (IOException e) {
+            throw new IOException("cannot create the folder " + folder + " (" + ErrorMessageFormatter.of(e) + ")", e);
+        }
+    }
+
     @Override
     public Cursor list(Predicate<String> excluded) throws IOException {
         Deque<Child> open = new ArrayDeque<>();

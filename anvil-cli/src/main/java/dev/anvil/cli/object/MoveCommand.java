@@ -2,11 +2,8 @@ package dev.anvil.cli.object;
 
 import dev.anvil.client.ClientFailure;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Copies, and then deletes the source. */
 @Command(
@@ -23,27 +20,7 @@ import picocli.CommandLine.Parameters;
             "  anvil mv s3://photos/cat.jpg s3://photos/pets/",
             "  anvil mv -r ./scans s3://archive/scans"
         })
-public final class MoveCommand implements Callable<Integer> {
-    @Parameters(
-            index = "0",
-            paramLabel = "SOURCE",
-            converter = TransferLocation.Converter.class,
-            description = "A file or s3://BUCKET/KEY.")
-    private TransferLocation source = new TransferLocation.Pipe();
-
-    @Parameters(
-            index = "1",
-            paramLabel = "TARGET",
-            converter = TransferLocation.Converter.class,
-            description = "The same, or a folder.")
-    private TransferLocation target = new TransferLocation.Pipe();
-
-    @Mixin
-    private final BulkTransferOptions folders = new BulkTransferOptions();
-
-    @Mixin
-    private final TransferMixin transfers = new TransferMixin();
-
+public final class MoveCommand extends TransferCommand {
     @Option(
             names = {"-r", "--recursive"},
             description = "Move the content of a folder into the target.")
@@ -55,8 +32,7 @@ public final class MoveCommand implements Callable<Integer> {
             throw new ClientFailure("mv cannot know whether a pipe has stored the data: use cp");
         }
         return recursive
-                ? transfers.folder(
-                        source, target, folders, "moved", (transfer, from, to) -> transfer.copy(from, to, true))
+                ? transferFolder("moved", (transfer, from, to) -> transfer.copy(from, to, true))
                 : transfers.single(source, "", target, true, folders.isDryRun());
     }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /** Copies, moves and deletes single files and objects, for all commands. Thread-safe. */
@@ -29,8 +30,8 @@ final class ObjectTransfer {
     private final Settings settings;
     private final ProgressBar progress;
 
-    /** Only one file at a time is uploaded in parts, so that the number of streams does not multiply. */
-    private final Object largeUpload = new Object();
+    /** Limits the parts in transit of all files together, so that the number of streams does not multiply. */
+    private final Semaphore partStreams;
 
     /** @param contentType null to derive it from the name */
     record Settings(@Nullable String contentType, long partBytes, int parallel) {}
@@ -40,6 +41,7 @@ final class ObjectTransfer {
         this.server = connection.address();
         this.settings = settings;
         this.progress = progress;
+        this.partStreams = new Semaphore(settings.parallel(), true);
     }
 
     /** Returns the entity tag of the object. */
@@ -105,7 +107,7 @@ final class ObjectTransfer {
                 if (!source.isFolderMarker()) {
                     throw new IOException("its key ends with a slash, so it cannot be a file");
                 }
-                Files.createDirectories(local.path());
+                LocalFolder.create(local.path());
             }
             case TransferLocation.Local local ->
                 new FileDownload(objects, source, local.path()).run(progress, deletesSource);
@@ -123,9 +125,7 @@ final class ObjectTransfer {
             throws IOException, InterruptedException {
         String type = contentType(file.path().toString());
         if (file.size() / 2 >= settings.partBytes()) {
-            synchronized (largeUpload) {
-                return uploadInParts(file, target, type);
-            }
+            return uploadInParts(file, target, type);
         }
         file.requireUnchanged();
         try (InputStream body = new FilterInputStream(Files.newInputStream(file.path())) {
@@ -148,7 +148,8 @@ final class ObjectTransfer {
         UploadPlan plan = new UploadPlan(file.size(), settings.partBytes());
         ResumableUploadIdStore resumableUploads = new ResumableUploadIdStore(System.getenv());
         Path entry = resumableUploads.entry(server, target, file.path(), plan);
-        ParallelUpload upload = new ParallelUpload(objects, target, file, plan, settings.parallel(), progress);
+        ParallelUpload upload =
+                new ParallelUpload(objects, target, file, plan, settings.parallel(), partStreams, progress);
         Optional<String> savedId = resumableUploads.find(entry);
         Optional<Map<Integer, UploadedPartSummary>> uploadedParts = savedId.flatMap(upload::uploadedParts);
         String uploadId = uploadedParts.isPresent()

@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
@@ -35,6 +36,7 @@ final class ParallelUpload {
     private final TransferItem.LocalFile source;
     private final UploadPlan plan;
     private final int parallelism;
+    private final Semaphore streams;
     private final ProgressBar progress;
 
     ParallelUpload(
@@ -43,12 +45,14 @@ final class ParallelUpload {
             TransferItem.LocalFile source,
             UploadPlan plan,
             int parallelism,
+            Semaphore streams,
             ProgressBar progress) {
         this.objects = objects;
         this.target = target;
         this.source = source;
         this.plan = plan;
         this.parallelism = parallelism;
+        this.streams = streams;
         this.progress = progress;
     }
 
@@ -86,8 +90,10 @@ final class ParallelUpload {
                     completed.add(part.get());
                 }
             } catch (ExecutionException e) {
-                executor.shutdownNow();
                 throw interrupted(e.getCause() == null ? e : e.getCause());
+            } finally {
+                // After a failure or an interrupt, closing the executor must not wait for the remaining parts.
+                executor.shutdownNow();
             }
         }
         source.requireUnchanged();
@@ -95,6 +101,16 @@ final class ParallelUpload {
     }
 
     private UploadedPartSummary put(FileChannel file, String uploadId, int number)
+            throws IOException, InterruptedException {
+        streams.acquire();
+        try {
+            return putWithRetries(file, uploadId, number);
+        } finally {
+            streams.release();
+        }
+    }
+
+    private UploadedPartSummary putWithRetries(FileChannel file, String uploadId, int number)
             throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             AtomicLong attemptBytes = new AtomicLong();

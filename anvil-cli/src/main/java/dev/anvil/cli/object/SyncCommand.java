@@ -1,11 +1,8 @@
 package dev.anvil.cli.object;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Copies the differences between two folders. */
 @Command(
@@ -14,31 +11,13 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         footer = {
             "",
+            "Files of the same size are compared by their content, unless they still have the time of their download.",
+            "",
             "Examples:",
             "  anvil sync ./site s3://my-site --delete --exclude .git",
             "  anvil sync s3://photos /mnt/backup/photos"
         })
-public final class SyncCommand implements Callable<Integer> {
-    @Parameters(
-            index = "0",
-            paramLabel = "SOURCE",
-            converter = TransferLocation.Converter.class,
-            description = "A folder, or s3://BUCKET[/FOLDER].")
-    private TransferLocation source = new TransferLocation.Pipe();
-
-    @Parameters(
-            index = "1",
-            paramLabel = "TARGET",
-            converter = TransferLocation.Converter.class,
-            description = "The folder that becomes like the source.")
-    private TransferLocation target = new TransferLocation.Pipe();
-
-    @Mixin
-    private final BulkTransferOptions folders = new BulkTransferOptions();
-
-    @Mixin
-    private final TransferMixin transfers = new TransferMixin();
-
+public final class SyncCommand extends TransferCommand {
     @Option(
             names = "--delete",
             description = "If everything was copied, delete what exists only in the target and is not excluded.")
@@ -47,10 +26,18 @@ public final class SyncCommand implements Callable<Integer> {
     @Option(names = "--checksum", description = "Compare the content of all files, whatever their times are.")
     private boolean checksum;
 
+    @Option(
+            names = "--trust-times",
+            description =
+                    "Skip files that are older than their objects of the same size. Faster, but misses a rollback.")
+    private boolean trustTimes;
+
+    ContentComparison comparison() {
+        return new ContentComparison(!checksum, trustTimes && !checksum, transfers.partBytes());
+    }
+
     @Override
     public Integer call() throws IOException, InterruptedException {
-        ContentComparison comparison = new ContentComparison(!checksum, transfers.partBytes());
-        return transfers.folder(
-                source, target, folders, "copied", (transfer, from, to) -> transfer.sync(from, to, comparison, delete));
+        return transferFolder("copied", (transfer, from, to) -> transfer.sync(from, to, comparison(), delete));
     }
 }
