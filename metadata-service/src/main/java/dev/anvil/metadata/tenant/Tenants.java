@@ -127,7 +127,7 @@ public final class Tenants {
         });
     }
 
-    /** Deletes the tenant with its users, groups, roles and policies. Fails while the tenant has buckets or the last super-admin. */
+    /** Deletes the tenant with its identities and policies. Fails while it has buckets or the last super-admin. */
     public void delete(TenantName name) {
         transactions.executeWithoutResult(_ -> {
             UUID id = jdbc.sql("select tenant_id from tenant where name = ? for update")

@@ -168,7 +168,12 @@ class TenantAndAppIT {
     @Test
     void deletingATenantDeletesItsApps() {
         createTenant();
-        String clientId = createApp("goes-too", "*", "*").getApp().getClientId();
+        String clientId = apps.createApp(CreateAppRequest.newBuilder()
+                        .setTenant(tenant)
+                        .setName("goes-too")
+                        .build())
+                .getApp()
+                .getClientId();
         tenants.deleteTenant(DeleteTenantRequest.newBuilder().setName(tenant).build());
         assertRefused(RefusalReason.NOT_FOUND, () -> lookUp(clientId));
         assertRefused(
