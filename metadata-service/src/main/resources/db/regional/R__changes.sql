@@ -46,6 +46,7 @@ declare
     marker object_version := find_version(p_bucket.bucket_id, p_key, null);
     last object_version;
     former object_history;
+    earlier object_version;
     hiding object_version;
 begin
     if since_of(marker) > p_after then
@@ -53,12 +54,23 @@ begin
         where bucket_id = p_bucket.bucket_id and key = p_key and not latest and not delete_marker
         order by ordinal desc limit 1;
     end if;
-    if last.key is null then
+    if last.key is not null and (find_version(p_bucket.bucket_id, p_key, null_version())).delete_marker then
+        -- While versioning is suspended, a delete marker replaces the object, which is then only in the history.
+        earlier := marker;
+        for i in 1 .. most_versions loop
+            exit when earlier.delete_marker is not true;
+            earlier := version_in(layers_of(p_bucket.bucket_id, since_of(earlier) - interval '1 microsecond'), p_key);
+        end loop;
+        if is_object(earlier) and earlier.ordinal > last.ordinal then
+            last := earlier;
+        end if;
+    elsif last.key is null then
         select * into former from (
             select * from object_history
             where bucket_id = p_bucket.bucket_id and key = p_key and until > p_after and not (version).delete_marker
             order by until desc limit case when p_bucket.versioning = 0 then 1 else most_versions end) as recent
-        order by (version).ordinal desc, until desc limit 1;
+        -- Ordinals begin again when a key has no version left.
+        order by (version).modified desc, (version).ordinal desc, until desc limit 1;
         last := former.version;
         if found and p_bucket.versioning <> 0 then
             -- A lifecycle rule removes a version long after the deletion of its key.
@@ -150,6 +162,9 @@ end $$;
 
 drop function if exists start_change(text, uuid, uuid, text, text, boolean, boolean, smallint, timestamptz);
 
+-- The number of changes that a bucket remembers.
+create or replace function kept_changes() returns integer language sql immutable parallel safe as $$ select 20 $$;
+
 -- Returns the id of the new change, or null if another one is running.
 create or replace function start_change(
     p_kind text, p_bucket uuid, p_source uuid, p_at text, p_prefix text, p_single_key boolean, p_overwrite boolean,
@@ -158,7 +173,6 @@ create or replace function start_change(
 ) returns uuid
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
-    kept_changes constant integer := 20;
     bucket_cut timestamptz;
     source_cut timestamptz;
     c bucket_change;
@@ -177,7 +191,7 @@ begin
         perform refuse('BUCKET_NOT_EMPTY', 'the target already has objects with this prefix: choose an empty bucket');
     end if;
     delete from bucket_change where change_id in (
-        select change_id from bucket_change where bucket_id = p_bucket order by cut desc offset kept_changes - 1);
+        select change_id from bucket_change where bucket_id = p_bucket order by cut desc offset kept_changes() - 1);
     insert into bucket_change (
         change_id, bucket_id, kind, state, prefix, from_key, below_key, cut, source_id, source_at, overwrite,
         retention_mode, retain_until, most_bytes, most_objects)
@@ -422,6 +436,46 @@ begin
     end if;
 end $$;
 
+create or replace function restores_whole_bucket(c bucket_change) returns boolean
+language plpgsql immutable as $$
+begin
+    return c.kind = 'RESTORE' and c.source_id = c.bucket_id and c.prefix = '' and c.below_key = after_prefix('');
+end $$;
+
+-- Called when a whole bucket returns to its state at p_at, which undoes the later merges. The next merge of each branch
+-- then continues from the one that was in effect at that time, and so contains their changes again. A branch stays as it
+-- is if that merge, or the state that it had then, is no longer known.
+create or replace function rewind_merges(p_bucket uuid, p_at timestamptz) returns void
+language plpgsql as $$
+declare
+    remembered_from timestamptz := (
+        select case when count(*) < kept_changes() then '-infinity' else min(cut) end
+        from bucket_change where bucket_id = p_bucket);
+    branch uuid;
+    state_at timestamptz;
+    earlier bucket_change;
+begin
+    for branch in
+        select distinct source_id from bucket_change
+        where bucket_id = p_bucket and kind = 'MERGE' and published is not null order by 1
+    loop
+        state_at := p_at;
+        loop
+            select * into earlier from bucket_change c
+            where c.bucket_id = p_bucket and c.published <= state_at
+                and (c.kind = 'MERGE' and c.source_id = branch or restores_whole_bucket(c))
+            order by c.published desc limit 1;
+            exit when earlier.kind is distinct from 'RESTORE';
+            state_at := earlier.source_at;
+        end loop;
+        -- The expiry must not delete rows of the time that is held from now on.
+        perform lock_history(branch);
+        update bucket set merged_at = earlier.source_at
+        where bucket_id = branch and base_id = p_bucket
+            and coalesce(earlier.source_at >= history_from, least(state_at, remembered_from) <= base_at);
+    end loop;
+end $$;
+
 -- Executes the next step of a change, and returns whether there was one. A step takes about p_step; one that applies
 -- rows holds the lock of the bucket alone, and is followed by a pause. Nothing happens during the pause, or if another
 -- process is executing a step.
@@ -493,6 +547,8 @@ begin
                 update bucket set expires = now() where bucket_id = c.source_id;
                 -- For note_mass_deletions, an archive is as many puts as it has files.
                 perform note_usage(c.bucket_id, 0, 0, 0, 0, 0, c.published, c.replaced::integer);
+            elsif restores_whole_bucket(c) then
+                perform rewind_merges(c.bucket_id, c.source_at);
             end if;
         else
             c.published := null;

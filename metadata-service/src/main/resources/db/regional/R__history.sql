@@ -259,7 +259,10 @@ begin
     select * into b from bucket where bucket_id = p_bucket and not closed;
     if not found then
         perform refuse('NO_SUCH_BUCKET');
-    elsif is_object(version_in(layers_of(b.base_id, b.base_at), p_key)) then
+    elsif is_object(version_in(layers_of(b.base_id, b.base_at), p_key))
+            -- Without the merged row, the next merge would not notice that the branch has deleted the object.
+            or b.merged_at is not null and content_id(version_in(layers_of(p_bucket, b.merged_at), p_key))
+                = content_id(version_in(layers_of(b.base_id, 'infinity'), p_key)) then
         perform refuse('INVALID_BUCKET_STATE', 'the bucket from which this branch was created has the object as well:'
             ' purge it there first');
     end if;
@@ -300,6 +303,15 @@ begin
             select o::object_version from object_version o
             where key = p_key and latest and bucket_id = any (p_bucket || array(
                 select change_id from bucket_change where change_id = b.change_id and source_id = p_bucket)));
+        -- The same holds for what was merged, which its branch still has.
+        page := page || array(
+            select merged.version from bucket branch cross join lateral (
+                select o::object_version as version from object_version o
+                where o.bucket_id = branch.bucket_id and o.key = p_key and o.latest
+                union all
+                select version from object_history where bucket_id = branch.bucket_id and key = p_key) as merged
+            where branch.base_id = p_bucket and is_object(merged.version)
+                and since_of(merged.version) <= branch.merged_at);
     end if;
     contents := array(select content_id(listed) from unnest(page) as listed);
     foreach member in array family || array(

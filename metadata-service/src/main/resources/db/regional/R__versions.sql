@@ -234,35 +234,71 @@ begin
     return place + 1;
 end $$;
 
+-- Returns a row with the content of another one.
+create or replace function with_content(p_row object_version, p_content object_version) returns object_version
+language plpgsql immutable as $$
+begin
+    -- It is still the same object for restores, merges and purges.
+    p_row.origin := content_id(p_row);
+    p_row.commit_id := p_content.commit_id;
+    p_row.blob_id := p_content.blob_id;
+    p_row.size := p_content.size;
+    p_row.part_count := p_content.part_count;
+    p_row.copied := p_content.copied;
+    p_row.etag := p_content.etag;
+    p_row.checksums := p_content.checksums;
+    p_row.encryption := p_content.encryption;
+    return p_row;
+end $$;
+
+-- Gives the content of a replica to the rows of the history that share the lost content of a version, because snapshots
+-- show them and restores bring them back. Returns the former rows, which the caller releases.
+create or replace function restore_history(p_lost object_version, p_replica object_version) returns object_version[]
+language plpgsql as $$
+declare
+    most_parts constant integer := 100000;
+    lost uuid[] := blobs_of(p_lost);
+    h record;
+    restored object_version;
+    former object_version[] := '{}';
+begin
+    perform lock_history(p_lost.bucket_id);
+    for h in
+        select ctid as row_id, version from object_history
+        where bucket_id = p_lost.bucket_id and key = p_lost.key and content_id(version) = content_id(p_lost)
+            and blobs_of(version) && lost
+        order by held_at desc, until desc limit most_parts / greatest(p_replica.part_count, 100)
+    loop
+        restored := with_content(h.version, clone_version(p_replica, p_lost.bucket_id));
+        update object_history set version = restored where ctid = h.row_id;
+        perform take_references(blobs_of(restored));
+        former := former || h.version;
+    end loop;
+    return former;
+end $$;
+
 -- Replaces the lost content of a version by that of its replica. The caller holds the lock of the key.
 create or replace function restore_content(
     p_stored object_version, p_replica object_version, p_dropped uuid[], p_reclaim_delay interval
 ) returns object_version
 language plpgsql as $$
 declare
-    restored object_version := p_stored;
+    restored object_version := with_content(p_stored, p_replica);
+    former object_version[] := restore_history(p_stored, p_replica);
 begin
     perform change_references('{}', p_dropped, p_reclaim_delay), remember_commit(p_stored),
-        release_versions(array[p_stored], p_reclaim_delay);
-    restored.commit_id := p_replica.commit_id;
-    restored.blob_id := p_replica.blob_id;
-    restored.size := p_replica.size;
-    restored.part_count := p_replica.part_count;
-    restored.copied := false;
-    restored.etag := p_replica.etag;
-    restored.checksums := p_replica.checksums;
-    restored.encryption := p_replica.encryption;
+        release_versions(former || p_stored, p_reclaim_delay);
     if restored.latest then
         update object_version set
             commit_id = restored.commit_id, blob_id = restored.blob_id, size = restored.size,
             part_count = restored.part_count, copied = restored.copied, etag = restored.etag,
-            checksums = restored.checksums, encryption = restored.encryption
+            checksums = restored.checksums, encryption = restored.encryption, origin = restored.origin
         where bucket_id = restored.bucket_id and key = restored.key and latest;
     else
         update object_version set
             commit_id = restored.commit_id, blob_id = restored.blob_id, size = restored.size,
             part_count = restored.part_count, copied = restored.copied, etag = restored.etag,
-            checksums = restored.checksums, encryption = restored.encryption
+            checksums = restored.checksums, encryption = restored.encryption, origin = restored.origin
         where bucket_id = restored.bucket_id and key = restored.key and version_id = restored.version_id
             and not latest;
     end if;

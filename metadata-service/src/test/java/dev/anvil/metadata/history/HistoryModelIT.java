@@ -6,6 +6,7 @@ import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
@@ -66,6 +67,10 @@ class HistoryModelIT {
         final Map<String, Deque<Version>> versions = new HashMap<>();
         final Map<BucketId, Map<String, Content>> past = new LinkedHashMap<>();
         Versioning versioning = Versioning.OFF;
+        /** The states of a branch that were merged, by their times. */
+        final Map<Instant, Map<String, Content>> merged = new HashMap<>();
+
+        final Map<String, Content> first;
         Map<String, Content> mergeBase;
 
         @Nullable
@@ -76,6 +81,7 @@ class HistoryModelIT {
         ModelBucket(BucketId id, @Nullable ModelBucket base, Map<String, Content> state) {
             this.id = id;
             this.base = base;
+            this.first = state;
             this.mergeBase = state;
             state.forEach(this::write);
         }
@@ -298,11 +304,30 @@ class HistoryModelIT {
             ModelBucket branch = change.mergedBranch();
             if (branch != null) {
                 branch.mergeBase = change.source();
+                branch.merged.put(lastMerged(branch).orElseThrow(), change.source());
+            } else {
+                buckets.stream().filter(other -> other.base == bucket).forEach(this::rewindMerges);
             }
         }
         if (!actual.isRunning()) {
             bucket.change = null;
         }
+    }
+
+    /** A restore can undo merges. {@link HistorySequencesIT} checks which one it returns to. */
+    private void rewindMerges(ModelBucket branch) {
+        branch.mergeBase = lastMerged(branch)
+                .map(time -> Objects.requireNonNull(branch.merged.get(time)))
+                .orElse(branch.first);
+    }
+
+    private Optional<Instant> lastMerged(ModelBucket branch) {
+        return catalogue
+                .jdbc
+                .sql("select merged_at from bucket where bucket_id = ? and merged_at is not null")
+                .param(branch.id.value())
+                .query((row, _) -> SqlValues.instant(row, "merged_at"))
+                .optional();
     }
 
     private void compare(BucketId bucket, Map<String, Content> state) {

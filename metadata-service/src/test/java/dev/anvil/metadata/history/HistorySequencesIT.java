@@ -1,0 +1,179 @@
+package dev.anvil.metadata.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.anvil.catalogue.ObjectCommit;
+import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.OriginalVersion;
+import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.ObjectKey;
+import dev.anvil.model.PointInTime;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Operations whose result depends on earlier merges, restores, repairs and changes of versioning. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class HistorySequencesIT {
+    private static final ObjectKey KEY = new ObjectKey("key");
+
+    private final HistoryFixture history = new HistoryFixture();
+    private final RegionalCatalogue catalogue = history.catalogue;
+
+    @AfterAll
+    void close() {
+        history.close();
+    }
+
+    @Test
+    void aMergeThatWasUndoneIsPartOfTheNextOne() {
+        BucketId site = history.bucket(Versioning.OFF);
+        catalogue.put(site, "index", 1);
+        catalogue.put(site, "old-script", 1);
+        BucketId branch = history.branch(site);
+        catalogue.put(branch, "index", 2);
+        catalogue.put(branch, "new-script", 2);
+        catalogue.delete(branch, "old-script");
+        undo(site, merge(site, branch));
+        catalogue.put(branch, "style", 3);
+
+        merge(site, branch);
+
+        assertThat(history.sizes(site)).isEqualTo(Map.of("index", 2L, "new-script", 2L, "style", 3L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void theNextMergeContinuesFromTheOneThatIsInEffect(int undos) {
+        BucketId site = history.bucket(Versioning.OFF);
+        BucketId branch = history.branch(site);
+        List.of("index", "first", "withdrawn").forEach(key -> catalogue.put(branch, key, 1));
+        merge(site, branch);
+        catalogue.delete(site, "withdrawn");
+        List.of("index", "second").forEach(key -> catalogue.put(branch, key, 2));
+        BucketChange last = merge(site, branch);
+        for (int i = 0; i < undos; i++) {
+            last = undo(site, last);
+        }
+        List.of("first", "second").forEach(key -> catalogue.delete(branch, key));
+
+        merge(site, branch);
+
+        assertThat(history.sizes(site)).isEqualTo(Map.of("index", 2L));
+    }
+
+    @Test
+    void aPurgeRemovesMergedContentFromTheBranchAfterTheHistoryHasExpired() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        BucketId merged = history.branch(bucket);
+        catalogue.put(merged, "key", 1);
+        BucketId snapshot = history.snapshot(merged, "first");
+        merge(bucket, merged);
+        catalogue.put(merged, "key", 2);
+        merge(bucket, merged);
+        BucketId continued = history.branch(bucket);
+        catalogue.put(continued, "other", 3);
+        merge(bucket, continued);
+        catalogue.put(continued, "key", 4);
+        catalogue.put(bucket, "key", 5);
+        catalogue.expiry.dropWhile(bucket, () -> true);
+
+        history.histories.purge(bucket, KEY);
+
+        assertThat(List.of(snapshot, merged))
+                .allSatisfy(state -> assertThat(history.sizes(state)).isEmpty());
+        assertThat(history.sizes(continued)).isEqualTo(Map.of("key", 4L, "other", 3L));
+    }
+
+    @Test
+    void aPurgeInABranchDoesNotCancelTheDeletionOfAMergedObject() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        BucketId branch = history.branch(bucket);
+        catalogue.put(branch, "key", 1);
+        merge(bucket, branch);
+        catalogue.delete(branch, "key");
+
+        assertThatExceptionOfType(ServiceFailure.class)
+                .isThrownBy(() -> history.histories.purge(branch, KEY))
+                .withMessageContaining("purge it there first");
+
+        merge(bucket, branch);
+        assertThat(history.sizes(bucket)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUndeletionReturnsTheObjectThatWasWrittenWhileVersioningWasSuspended(boolean olderVersionRemains) {
+        BucketId bucket = history.bucket(Versioning.ENABLED);
+        catalogue.put(bucket, "key", 1);
+        if (!olderVersionRemains) {
+            catalogue.delete(bucket, "key", catalogue.get(bucket, "key").version());
+        }
+        catalogue.buckets.setVersioning(bucket, Versioning.SUSPENDED);
+        catalogue.put(bucket, "key", 2);
+        catalogue.delete(bucket, "key");
+        catalogue.delete(bucket, "key");
+
+        history.run(BucketChangeRequest.undelete(bucket, null, "", false));
+
+        assertThat(history.sizes(bucket)).isEqualTo(Map.of("key", 2L));
+    }
+
+    @Test
+    void contentThatReturnsFromAnotherSiteIsNotReplacedByTheLostOneAgain() {
+        BucketId bucket = history.bucket(Versioning.ENABLED);
+        history.putMultipart(bucket, "key", 1);
+        BucketId snapshot = history.snapshot(bucket, "untagged");
+        history.tag(bucket, "key", "later");
+        BucketId branch = history.branch(bucket);
+        // Gives the branch a row of its own.
+        history.tag(branch, "key", "later");
+        ObjectVersion lost = catalogue.get(bucket, "key");
+        BlobLayout replica = RegionalCatalogue.blob(1);
+        catalogue.commits.commit(new ObjectCommit(
+                bucket,
+                KEY,
+                RegionalCatalogue.versionId(),
+                new UncommittedContent(1, lost.etag(), List.of(), replica),
+                ObjectAttributes.NONE,
+                Preconditions.NONE,
+                null,
+                new OriginalVersion(lost.version(), lost.modified(), false, blobOf(bucket))));
+
+        merge(bucket, branch);
+        BlobId merged = blobOf(bucket);
+        history.run(BucketChangeRequest.restore(bucket, snapshot, "", false));
+
+        assertThat(List.of(merged, blobOf(snapshot), blobOf(bucket))).containsOnly(replica.blob());
+        assertThat(catalogue.get(snapshot, "key").attributes().tags()).isEmpty();
+    }
+
+    private BlobId blobOf(BucketId bucket) {
+        return catalogue.get(bucket, "key").blobs().findFirst().orElseThrow();
+    }
+
+    private BucketChange merge(BucketId bucket, BucketId branch) {
+        BucketChange change = history.run(BucketChangeRequest.merge(bucket, branch, false));
+        assertThat(change.state()).isEqualTo(BucketChange.State.DONE);
+        return change;
+    }
+
+    private BucketChange undo(BucketId bucket, BucketChange change) {
+        BucketId before = bucket.at(PointInTime.Time.justBefore(Objects.requireNonNull(change.published())));
+        return history.run(BucketChangeRequest.restore(bucket, before, "", false));
+    }
+}
