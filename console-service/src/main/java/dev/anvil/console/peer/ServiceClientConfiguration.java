@@ -2,6 +2,7 @@ package dev.anvil.console.peer;
 
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.console.limit.ConsoleMemoryLimits;
+import dev.anvil.model.ConsoleUserAgent;
 import java.net.URI;
 import java.time.Duration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -10,6 +11,7 @@ import org.springframework.context.annotation.Configuration;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.client.config.SdkAdvancedClientOption;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
@@ -30,7 +32,7 @@ class ServiceClientConfiguration {
         boolean tls = "https".equals(api.getScheme());
         int port = api.getPort() >= 0 ? api.getPort() : tls ? 443 : 80;
         return new SignedInGatewayClient(
-                new GatewayConnection(api.getHost(), port, tls, "", ""), memory.sessions(), memory.roles());
+                GatewayConnection.ofConsole(api.getHost(), port, tls), memory.sessions(), memory.roles());
     }
 
     /** The connections to the S3 port, which is also that of IAM. */
@@ -52,6 +54,8 @@ class ServiceClientConfiguration {
                 .credentialsProvider(AnonymousCredentialsProvider.create())
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .overrideConfiguration(client ->
+                        client.putAdvancedOption(SdkAdvancedClientOption.USER_AGENT_PREFIX, ConsoleUserAgent.PREFIX))
                 .httpClient(httpClient)
                 .build();
     }

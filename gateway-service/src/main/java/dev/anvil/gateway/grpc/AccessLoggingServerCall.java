@@ -1,6 +1,7 @@
 package dev.anvil.gateway.grpc;
 
 import com.google.protobuf.Message;
+import dev.anvil.gateway.accesslog.ConsoleRequestFilter;
 import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
 import dev.anvil.gateway.accesslog.RecentRequest;
 import dev.anvil.gateway.accesslog.RecentRequestRecorder;
@@ -26,6 +27,7 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
 
     private final TransferredBytesMetrics traffic;
     private final RecentRequestRecorder recent;
+    private final @Nullable String userAgent;
     private final Attributes attributes;
     private final String id = Objects.requireNonNullElse(RequestIdContext.current(), GatewayAccessLogEntry.UNKNOWN);
     private final long startNanos = System.nanoTime();
@@ -36,8 +38,12 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
     private volatile @Nullable Message firstRequest;
 
     AccessLoggingServerCall(
-            ServerCall<ReqT, RespT> call, TransferredBytesMetrics traffic, RecentRequestRecorder recent) {
+            ServerCall<ReqT, RespT> call,
+            @Nullable String userAgent,
+            TransferredBytesMetrics traffic,
+            RecentRequestRecorder recent) {
         super(call);
+        this.userAgent = userAgent;
         this.recent = recent;
         this.traffic = traffic;
         this.attributes = call.getAttributes().toBuilder().set(KEY, this).build();
@@ -111,7 +117,8 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
         if (request != null
                 && authenticated != null
                 && !entry.path().equals(GatewayAccessLogEntry.UNKNOWN)
-                && recent.accepts(entry.status(), authenticated.app())) {
+                && recent.accepts(entry.status(), authenticated.app(), entry.client())
+                && !ConsoleRequestFilter.omits(userAgent, operation, entry.status())) {
             recent.add(new RecentRequest(
                     entry,
                     authenticated.app(),

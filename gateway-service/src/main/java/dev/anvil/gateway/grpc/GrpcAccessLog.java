@@ -21,6 +21,9 @@ import org.springframework.stereotype.Component;
 @GlobalServerInterceptor
 @Order(9)
 final class GrpcAccessLog implements ServerInterceptor {
+    private static final Metadata.Key<String> USER_AGENT =
+            Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
+
     private final TransferredBytesMetrics traffic;
     private final RecentRequestRecorder recent;
 
@@ -36,7 +39,8 @@ final class GrpcAccessLog implements ServerInterceptor {
                 .noneMatch(call.getMethodDescriptor().getFullMethodName()::startsWith)) {
             return next.startCall(call, headers);
         }
-        AccessLoggingServerCall<ReqT, RespT> loggingCall = new AccessLoggingServerCall<>(call, traffic, recent);
+        AccessLoggingServerCall<ReqT, RespT> loggingCall =
+                new AccessLoggingServerCall<>(call, headers.get(USER_AGENT), traffic, recent);
         return new SimpleForwardingServerCallListener<>(next.startCall(loggingCall, headers)) {
             @Override
             public void onMessage(ReqT message) {

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.http;
 
+import dev.anvil.gateway.accesslog.ConsoleRequestFilter;
 import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
 import dev.anvil.gateway.accesslog.RecentRequestRecorder;
 import dev.anvil.gateway.accesslog.TransferredBytesMetrics;
@@ -73,7 +74,8 @@ final class AccessLogAndMetricsRecorder {
         entry.write();
         // Every page of the console calls IAM, and changes are in the audit log.
         if ((status >= 400 || state.isForS3())
-                && recent.accepts(status, state.caller().orElse(null))) {
+                && recent.accepts(status, state.caller().orElse(null), state.client())
+                && !ConsoleRequestFilter.omits(request.getHeader("User-Agent"), operation, status)) {
             recent.add(state.describe(entry));
         }
         if (state.request().isPresent() && state.response().isPresent()) {

@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 /**
  * Sends the first requests of each second to the catalogue, which has those of all gateways. Successful, denied and
  * otherwise failed requests have separate limits, so that no kind displaces another, and a caller can use only a part
- * of each.
+ * of each. Anonymous requests count as one caller, of whose part an address can use only a part in turn.
  */
 @Component
 final class RecentRequestReporter implements RecentRequestRecorder {
@@ -39,6 +39,8 @@ final class RecentRequestReporter implements RecentRequestRecorder {
 
     static final int MAX_PER_KIND = 100;
     static final int MAX_PER_CALLER = 25;
+    static final int MAX_PER_ANONYMOUS_ADDRESS = 5;
+    private static final int IPV6_NETWORK_GROUPS = 4;
     private static final int KINDS = 3;
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** Stands for all callers without an accepted signature. */
@@ -61,14 +63,17 @@ final class RecentRequestReporter implements RecentRequestRecorder {
     }
 
     @Override
-    public boolean accepts(int status, @Nullable Caller caller) {
-        return batchOf(status).accepts(idOf(caller));
+    public boolean accepts(int status, @Nullable Caller caller, String client) {
+        return batchOf(status).accepts(idOf(caller), client);
     }
 
     @Override
     public void add(RecentRequest request) {
         batchOf(request.entry().status())
-                .add(idOf(request.caller()), RecentRequestProtoConverter.message(request, clock.instant()));
+                .add(
+                        idOf(request.caller()),
+                        request.entry().client(),
+                        RecentRequestProtoConverter.message(request, clock.instant()));
     }
 
     private Batch batchOf(int status) {
@@ -77,6 +82,15 @@ final class RecentRequestReporter implements RecentRequestRecorder {
 
     private static AppId idOf(@Nullable Caller caller) {
         return caller instanceof Caller.App app ? app.id() : UNKNOWN_CALLER;
+    }
+
+    /** Returns an IPv4 address, or the network of an IPv6 address, because each client has all of its addresses. */
+    private static String networkOf(String address) {
+        int end = address.indexOf(':');
+        for (int group = 1; group < IPV6_NETWORK_GROUPS && end >= 0; group++) {
+            end = address.indexOf(':', end + 1);
+        }
+        return end < 0 ? address : address.substring(0, end);
     }
 
     /** Requests that cannot be sent are dropped. The access log has all of them. */
@@ -103,18 +117,25 @@ final class RecentRequestReporter implements RecentRequestRecorder {
     private final class Batch {
         private final List<ReportedRequest> requests = new ArrayList<>();
         private final Map<AppId, Integer> countsOfCallers = new ConcurrentHashMap<>();
+        private final Map<String, Integer> countsOfAnonymous = new ConcurrentHashMap<>();
         private long bytes;
         private volatile boolean full;
 
-        boolean accepts(AppId caller) {
-            return !full && countsOfCallers.getOrDefault(caller, 0) < MAX_PER_CALLER;
+        boolean accepts(AppId caller, String client) {
+            return !full
+                    && countsOfCallers.getOrDefault(caller, 0) < MAX_PER_CALLER
+                    && (!caller.equals(UNKNOWN_CALLER)
+                            || countsOfAnonymous.getOrDefault(networkOf(client), 0) < MAX_PER_ANONYMOUS_ADDRESS);
         }
 
-        synchronized void add(AppId caller, ReportedRequest request) {
-            if (!accepts(caller)) {
+        synchronized void add(AppId caller, String client, ReportedRequest request) {
+            if (!accepts(caller, client)) {
                 return;
             }
             countsOfCallers.merge(caller, 1, Integer::sum);
+            if (caller.equals(UNKNOWN_CALLER)) {
+                countsOfAnonymous.merge(networkOf(client), 1, Integer::sum);
+            }
             long size = BASE_BYTES + 2L * request.getSerializedSize();
             // The other half of the account is for the report that is being sent.
             if (bytes + size <= memory.maxBytes() / 2 / KINDS && memory.tryReserve(size)) {
@@ -132,6 +153,7 @@ final class RecentRequestReporter implements RecentRequestRecorder {
             report.addAllRequests(requests);
             requests.clear();
             countsOfCallers.clear();
+            countsOfAnonymous.clear();
             bytes = 0;
             full = false;
             return reserved;

@@ -10,7 +10,7 @@ public final class KeptRequests implements RecentRequestRecorder {
     private volatile @Nullable RecentRequest denied;
 
     @Override
-    public boolean accepts(int status, @Nullable Caller caller) {
+    public boolean accepts(int status, @Nullable Caller caller, String client) {
         return status == 403;
     }
 

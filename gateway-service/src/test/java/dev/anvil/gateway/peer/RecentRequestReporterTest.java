@@ -83,8 +83,12 @@ final class RecentRequestReporterTest {
     }
 
     private void add(Caller caller, int status, String key, @Nullable Denial denial) {
+        add(caller, "::1", status, key, denial);
+    }
+
+    private void add(Caller caller, String client, int status, String key, @Nullable Denial denial) {
         GatewayAccessLogEntry entry =
-                new GatewayAccessLogEntry("ID", "::1", "-", "GET", "/", "GetObject", status, "-", 0, 0, 0, denial);
+                new GatewayAccessLogEntry("ID", client, "-", "GET", "/", "GetObject", status, "-", 0, 0, 0, denial);
         reporter.add(new RecentRequest(entry, caller, PHOTOS, "photos", key, "Credential=SECRET"));
     }
 
@@ -105,16 +109,34 @@ final class RecentRequestReporterTest {
         Caller flooding = new Caller.Anonymous();
         for (int i = 0; i < 1_000; i++) {
             add(MemoryGateway.app("tenant-" + i), 200, "cat", null);
-            add(flooding, 403, "cat", null);
+            add(flooding, "192.0.2." + i % 256, 403, "cat", null);
         }
-        assertThat(reporter.accepts(200, CARLA)).isFalse();
-        assertThat(reporter.accepts(403, flooding)).isFalse();
+        assertThat(reporter.accepts(200, CARLA, "::1")).isFalse();
+        assertThat(reporter.accepts(403, flooding, "198.51.100.1")).isFalse();
 
         denied(CARLA, "cat");
 
         assertThat(received).hasSize(RecentRequestReporter.MAX_PER_KIND + RecentRequestReporter.MAX_PER_CALLER + 1);
         assertThat(received).filteredOn(each -> each.getRequest().hasDenial()).hasSize(1);
-        assertThat(reporter.accepts(200, CARLA)).isTrue();
+        assertThat(reporter.accepts(200, CARLA, "::1")).isTrue();
+    }
+
+    @Test
+    void anonymousClientDoesNotDisplaceThoseOfOtherAddresses() {
+        Caller anonymous = new Caller.Anonymous();
+        for (int i = 0; i < 1_000; i++) {
+            add(anonymous, "192.0.2.66", 403, "flood", null);
+            add(anonymous, "2001:db8:0:66:0:0:0:" + i, 403, "flood", null);
+        }
+        add(anonymous, "192.0.2.1", 403, "cat", null);
+        add(anonymous, "2001:db8:0:1:0:0:0:1", 403, "cat", null);
+        reporter.report();
+
+        assertThat(received).hasSize(2 * RecentRequestReporter.MAX_PER_ANONYMOUS_ADDRESS + 2);
+        assertThat(received)
+                .filteredOn(each -> each.getRequest().getKey().equals("cat"))
+                .hasSize(2);
+        assertThat(reporter.accepts(403, anonymous, "192.0.2.66")).isTrue();
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.anvil.api.v1.ListAllowedActionsRequest;
 import dev.anvil.api.v1.ObjectServiceGrpc;
 import dev.anvil.api.v1.RequestServiceGrpc;
 import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.model.ConsoleUserAgent;
 import io.grpc.CallCredentials;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
@@ -37,12 +38,7 @@ public final class GatewayConnection implements AutoCloseable {
     private final CallCredentials credentials = new BearerTokenCallCredentials(() -> token(List.of()));
 
     public GatewayConnection(String host, int port, boolean tls, String clientId, String clientSecret) {
-        this(
-                host,
-                port,
-                tls ? TlsChannelCredentials.create() : InsecureChannelCredentials.create(),
-                clientId,
-                clientSecret);
+        this(host, port, transport(tls), clientId, clientSecret);
     }
 
     /** Connects by TLS to a server whose certificate is signed by the given authority. */
@@ -52,14 +48,28 @@ public final class GatewayConnection implements AutoCloseable {
 
     private GatewayConnection(
             String host, int port, ChannelCredentials transport, String clientId, String clientSecret) {
-        this(
-                NettyChannelBuilder.forAddress(host, port, transport)
-                        .flowControlWindow(FLOW_WINDOW_BYTES)
-                        .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+        this(channel(host, port, transport).build(), clientId, clientSecret, "");
+    }
+
+    /** Returns a connection of the console, to which {@link #withCredentials} adds the credentials of each person. */
+    public static GatewayConnection ofConsole(String host, int port, boolean tls) {
+        return new GatewayConnection(
+                channel(host, port, transport(tls))
+                        .userAgent(ConsoleUserAgent.PREFIX)
                         .build(),
-                clientId,
-                clientSecret,
+                "",
+                "",
                 "");
+    }
+
+    private static ChannelCredentials transport(boolean tls) {
+        return tls ? TlsChannelCredentials.create() : InsecureChannelCredentials.create();
+    }
+
+    private static NettyChannelBuilder channel(String host, int port, ChannelCredentials transport) {
+        return NettyChannelBuilder.forAddress(host, port, transport)
+                .flowControlWindow(FLOW_WINDOW_BYTES)
+                .maxInboundMessageSize(MAX_MESSAGE_BYTES);
     }
 
     private GatewayConnection(ManagedChannel channel, String clientId, String clientSecret, String sessionToken) {

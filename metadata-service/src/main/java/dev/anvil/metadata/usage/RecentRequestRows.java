@@ -10,17 +10,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
  * Stores the newest requests of each tenant for a day. Successful, denied and otherwise failed requests are counted
- * separately, and so are anonymous ones, so that many requests of one kind do not displace those of another.
+ * separately, and so are anonymous ones, so that many requests of one kind do not displace those of another. The
+ * table also has a limit for all tenants together.
  */
 @Component
 @ConditionalOnRegionalDatabase
 public final class RecentRequestRows {
     static final int MAX_PER_KIND = 1_000;
+    static final int MAX_ROWS = 100_000;
+
+    /** Finding the surplus reads {@link #MAX_ROWS} rows, so it is done only after this many new ones. */
+    private static final int ROWS_BETWEEN_TRIMS = 10_000;
+
     private static final Duration RETENTION = Duration.ofDays(1);
     private static final int MAX_EXPIRED_PER_REPORT = 10_000;
     private static final UUID NO_TENANT = new UUID(0, 0);
@@ -43,6 +50,7 @@ public final class RecentRequestRows {
 
     private final RegionalDatabase database;
     private final InstantSource clock;
+    private final AtomicInteger rowsUntilTrim = new AtomicInteger();
 
     public RecentRequestRows(RegionalDatabase database, InstantSource clock) {
         this.database = database;
@@ -83,6 +91,18 @@ public final class RecentRequestRows {
                     .params(tenants, kinds, MAX_PER_KIND, oldest().atOffset(ZoneOffset.UTC), MAX_EXPIRED_PER_REPORT)
                     .update();
         });
+        if (rowsUntilTrim.addAndGet(-rows.size()) < 0) {
+            rowsUntilTrim.set(ROWS_BETWEEN_TRIMS);
+            trim();
+        }
+    }
+
+    private void trim() {
+        int _ = database.statement(jdbc -> jdbc.sql("""
+                        delete from recent_request where ctid = any (array(
+                            select ctid from recent_request
+                            where ended <= (select ended from recent_request order by ended desc offset ? limit 1)
+                            for update skip locked))""").param(MAX_ROWS).update());
     }
 
     /** Returns the newest requests that match, the newest first. */

@@ -63,6 +63,19 @@ class RecentRequestRowsIT {
     }
 
     @Test
+    void oldestRequestsAreDeletedIfAllTenantsTogetherHaveTooMany() {
+        jdbc.sql("""
+                        insert into recent_request
+                        select lpad(to_hex(n / 100), 32, 'f')::uuid, 0, ?::timestamptz - n * interval '1 ms', n, '', '', 200, ''
+                        from generate_series(1, ?) as n""").params(now.toString(), RecentRequestRows.MAX_ROWS + 50).update();
+
+        rows.store(List.of(row(ACME, "newest", "carla", 200)));
+
+        assertThat(count()).isEqualTo(RecentRequestRows.MAX_ROWS);
+        assertThat(find(ACME, "newest", "", "", 0, 999)).hasSize(1);
+    }
+
+    @Test
     void requestsDisplaceOnlyThoseOfTheSameKindAndTenant() {
         rows.store(List.of(row(ACME, "denied", "carla", 403), row(ACME, "oldest", "carla", 200)));
         int many = RecentRequestRows.MAX_PER_KIND + 10;
