@@ -45,7 +45,7 @@ export function bytes(size) {
   for (; value >= 1000; unit++) {
     value /= 1024;
   }
-  return `${value.toFixed(unit === 0 || value >= 100 ? 0 : value < 10 ? 2 : 1)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'][unit]}`;
+  return `${value.toFixed(unit === 0 || value >= 100 ? 0 : value < 10 ? 2 : 1)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'][unit]}`;
 }
 
 export function files(count) {
@@ -191,9 +191,13 @@ function showRelativeTimes() {
     const date = new Date(time.dateTime);
     const seconds = (date - Date.now()) / 1000;
     const [unit, length] = [['day', 86400], ['hour', 3600], ['minute', 60]].find(([, each]) => Math.abs(seconds) >= each) ?? [];
-    time.title = localSecond.format(date);
-    time.textContent = Math.abs(seconds) >= WEEK_SECONDS ? localDay.format(date)
+    const text = Math.abs(seconds) >= WEEK_SECONDS ? localDay.format(date)
         : unit ? relative.format(Math.round(seconds / length), unit) : seconds > 5 ? 'in a moment' : 'just now';
+    // A folder can have thousands of rows, of which few change.
+    if (time.textContent !== text) {
+      time.textContent = text;
+      time.title = localSecond.format(date);
+    }
   }
 }
 

@@ -84,8 +84,8 @@ async function thumbnail(row) {
 async function size(row) {
   row.dataset.loaded = '';
   const total = await measure(row.closest('anvil-folder'), row.dataset.measure, SIZE_REQUESTS);
-  row.querySelector('.number').textContent = `${total.complete ? '' : '> '}${bytes(total.bytes)}`;
-  row.querySelector('.optional').textContent = total.text;
+  row.querySelector('.number').replaceChildren(element('span', {class: 'wide'}, `${total.text} · `),
+      `${total.complete ? '' : '> '}${bytes(total.bytes)}`);
 }
 
 /** Adds up the files with a prefix, with a limited number of requests. Returns {bytes, complete, text}. */

@@ -1,5 +1,6 @@
 // Live charts of the last hour. The legend of each chart names its series and their colours.
 
+import {bytes, call, url} from './app.js';
 import uPlot from './uplot/1.6.30/dist/uPlot.esm.js';
 
 const REFRESH_MILLIS = 10_000;
@@ -15,16 +16,6 @@ const MINUTE_STEPS = [1, 2, 5, 10, 15].map(minutes => minutes * 60);
 const BINARY_STEPS = Array.from({length: 60}, (_, power) => 2 ** power);
 
 const number = new Intl.NumberFormat(undefined, {maximumSignificantDigits: 3});
-
-function bytes(value) {
-  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'];
-  let unit = 0;
-  while (value >= 1000 && unit < units.length - 1) {
-    value /= 1024;
-    unit++;
-  }
-  return `${number.format(value)} ${units[unit]}`;
-}
 
 const UNITS = {
   count: value => number.format(value),
@@ -73,13 +64,19 @@ class TrafficCharts extends HTMLElement {
 
   async #refresh() {
     const after = this.#points.at(-1)?.time ?? 0;
-    const response = await fetch(`/admin/home/traffic?after=${after}`, {headers: {accept: 'application/json'}})
-        .catch(() => undefined);
-    if (response?.ok) {
-      this.#points.push(...await response.json());
-      this.#points = this.#points.filter(point => point.time > Date.now() / 1000 - HOUR_SECONDS);
-      this.#plots.forEach(chart => this.#show(chart));
+    const problem = this.querySelector('.callout');
+    try {
+      const points = await call('GET', url('/admin/home/traffic', {after}));
+      // Slow responses can overlap.
+      const newest = this.#points.at(-1)?.time ?? 0;
+      this.#points = [...this.#points, ...points.filter(point => point.time > newest)]
+          .filter(point => point.time > Date.now() / 1000 - HOUR_SECONDS);
+      problem.hidden = true;
+    } catch (failure) {
+      problem.querySelector('span').textContent = `The charts are not up to date. ${failure.message}`;
+      problem.hidden = false;
     }
+    this.#plots.forEach(chart => this.#show(chart));
   }
 
   /** The last hour, or less while there are only a few samples. */

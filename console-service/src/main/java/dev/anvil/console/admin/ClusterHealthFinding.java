@@ -65,6 +65,17 @@ public record ClusterHealthFinding(Level level, String title, String explanation
                                 "/admin/cluster")));
             }
         }
+        if (findings.stream().noneMatch(finding -> finding.level() == Level.BAD)) {
+            FailureTolerance.of(nodes)
+                    .filter(tolerance -> tolerance.disks() == 0 || tolerance.missingDrives() > 0)
+                    .ifPresent(tolerance -> findings.add(new ClusterHealthFinding(
+                            Level.WARN,
+                            tolerance.disks() == 0
+                                    ? "The failure of one disk can lose files"
+                                    : "The redundancy is reduced",
+                            tolerance.limits(),
+                            "/admin/cluster")));
+        }
         cluster.warnings()
                 .forEach(warning -> findings.add(
                         new ClusterHealthFinding(Level.WARN, "Warning of the cluster", warning, "/admin/cluster")));
@@ -96,7 +107,7 @@ public record ClusterHealthFinding(Level level, String title, String explanation
         if (repairs > 0) {
             findings.add(new ClusterHealthFinding(
                     Level.INFO,
-                    "Restoring the redundancy of " + FORMAT.count(repairs, "object", "objects"),
+                    "Restoring the redundancy of " + FORMAT.count(repairs, "file", "files"),
                     "They survive fewer failures until then. The repair needs no action.",
                     "/admin/cluster"));
         }
@@ -127,7 +138,7 @@ public record ClusterHealthFinding(Level level, String title, String explanation
                     Level.BAD,
                     FORMAT.count(full, "drive", "drives") + " of " + node.label()
                             + (full == 1 ? " is full" : " are full"),
-                    "Objects can still be read and deleted. Free some space on the disks, or add drives.",
+                    "Files can still be read and deleted. Free some space on the disks, or add drives.",
                     "/admin/cluster"));
         }
     }
@@ -139,7 +150,7 @@ public record ClusterHealthFinding(Level level, String title, String explanation
                     space.freeBytes() == 0
                             ? "No space is left, so uploads fail"
                             : "Only " + FORMAT.bytes(space.freeBytes()) + " are free",
-                    "Anvil uses " + FORMAT.bytes(space.usedBytes()) + ", other files and reserves "
+                    "Anvil uses " + FORMAT.bytes(space.usedBytes()) + ", other data and reserves "
                             + FORMAT.bytes(space.otherBytes()) + ". Delete something, or add drives.",
                     "/admin/cluster"));
         }

@@ -1,7 +1,6 @@
 package dev.anvil.console.admin;
 
 import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.BucketEntry;
 import dev.anvil.client.BucketServiceClient;
 import dev.anvil.client.BucketUsageAndPermissions;
@@ -36,7 +35,7 @@ final class HomeController {
     private final InstantSource clock;
     private final GatewaySettings settings;
 
-    /** @param usage null if the person may not list the files */
+    /** A bucket on the start page. Its usage is null if the person may not list the files. */
     public record RecentBucket(String name, @Nullable BucketUsageAndPermissions usage) {}
 
     /** The sums of the last minutes. */
@@ -60,7 +59,7 @@ final class HomeController {
 
     @GetMapping("/")
     String home(ConsoleSession session, Model model) {
-        if (client.role(session) == AppAdminRole.NONE) {
+        if (!client.isAdministrator(session)) {
             return "redirect:/buckets";
         }
         AdminServiceClient server = client.administration(session);

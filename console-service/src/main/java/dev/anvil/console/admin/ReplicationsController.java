@@ -37,6 +37,8 @@ final class ReplicationsController {
     /** The same for one bucket, among its settings. */
     @GetMapping("/buckets/{bucket}/settings/replication")
     String ofBucket(@PathVariable String bucket, ConsoleSession session, Model model) {
+        model.addAttribute(
+                "replication", overview.replicationOf(bucket, session).orElse(null));
         overview.add(bucket, session, model);
         return "admin/bucket-replication";
     }

@@ -9,7 +9,7 @@ final class BucketPolicyExamples {
 
     static Map<String, String> of(String bucket) {
         Map<String, String> examples = new LinkedHashMap<>();
-        examples.put("Anyone may read the objects", policy("""
+        examples.put("Anyone may read the files", policy("""
                 {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::%s/*"}""", bucket));
         examples.put("Refuse connections without TLS", policy("""
                 {"Effect": "Deny", "Principal": "*", "Action": "s3:*", "Resource": ["arn:aws:s3:::%1$s", "arn:aws:s3:::%1$s/*"],

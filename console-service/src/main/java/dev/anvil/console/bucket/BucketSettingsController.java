@@ -95,7 +95,7 @@ final class BucketSettingsController {
             ConsoleSession session,
             HttpServletResponse response) {
         api.buckets(session).setPublic(bucket, open);
-        Notice.success(response, open ? "Anyone can list and read the objects now" : "The bucket is private");
+        Notice.success(response, open ? "Anyone can list and read the files now" : "The bucket is private");
         return "redirect:/buckets/{bucket}/settings/public-access";
     }
 }

@@ -66,7 +66,7 @@ final class SettingSummaries {
         String time = rule.get("Days") instanceof Integer days
                 ? FORMAT.count(days, "day", "days")
                 : FORMAT.count(rule.get("Years") instanceof Integer years ? years : 0, "year", "years");
-        return "New objects are locked for " + time + " ("
+        return "New files are locked for " + time + " ("
                 + String.valueOf(rule.get("Mode")).toLowerCase(Locale.ROOT) + ")";
     }
 

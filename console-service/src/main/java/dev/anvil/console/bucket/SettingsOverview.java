@@ -2,13 +2,10 @@ package dev.anvil.console.bucket;
 
 import static dev.anvil.console.bucket.SettingSummaries.OFF;
 
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.client.ReplicationInfo;
 import dev.anvil.client.history.BucketHistory;
 import dev.anvil.console.page.TemplateFormat;
-import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -27,7 +24,6 @@ import software.amazon.awssdk.services.s3.S3Client;
 @Component
 public final class SettingsOverview {
 
-    private static final String HIDDEN = "You may not see this setting";
     private static final TemplateFormat FORMAT = new TemplateFormat();
 
     private final S3ClientFactory s3;
@@ -38,60 +34,46 @@ public final class SettingsOverview {
         this.api = api;
     }
 
-    public record SettingRow(String path, String title, String icon, String summary) {
-
-        /** Returns whether the setting has an effect. */
-        public boolean isOn() {
-            return !summary.equals(OFF) && !summary.equals(HIDDEN);
-        }
-    }
-
-    /** Sets {@code sections}, {@code access}, {@code history} and {@code replication}. */
-    public void add(String bucket, ConsoleSession session, Model model) {
+    /** Sets {@code sections} and {@code access}, and returns the latter. */
+    public BucketUsageAndPermissions add(String bucket, ConsoleSession session, Model model) {
         BucketUsageAndPermissions access = api.buckets(session).describe(bucket, "");
-        Optional<BucketHistory> history = api.historyOf(session, bucket, access);
         S3Client client = s3.as(session);
-        BiFunction<BucketSettingDocument, String, SettingRow> row = (setting, icon) -> new SettingRow(
+        BiFunction<BucketSettingDocument, String, SettingRow.Source> row = (setting, icon) -> new SettingRow.Source(
                 setting.path(),
                 setting.title(),
                 icon,
-                EmptyIfAccessDenied.get(
-                                () -> SettingSummaries.of(setting, setting.read(client, bucket), access.isPublic()))
-                        .orElse(HIDDEN));
-        List<SettingRow> protection = new ArrayList<>(List.of(
-                new SettingRow(
+                () -> SettingSummaries.of(setting, setting.read(client, bucket), access.isPublic()));
+        List<SettingRow.Source> protection = new ArrayList<>(List.of(
+                new SettingRow.Source(
                         "history",
                         "History",
                         "history",
-                        history.map(SettingsOverview::summary).orElse(HIDDEN)),
+                        () -> api.historyOf(session, bucket, access)
+                                .map(SettingsOverview::summary)
+                                .orElse(SettingRow.HIDDEN)),
                 row.apply(BucketSettingDocument.VERSIONING, "copy"),
                 row.apply(BucketSettingDocument.LOCK, "lock"),
                 row.apply(BucketSettingDocument.ENCRYPTION, "key")));
-        List<SettingRow> management = new ArrayList<>(List.of(
+        List<SettingRow.Source> management = new ArrayList<>(List.of(
                 row.apply(BucketSettingDocument.LIFECYCLE, "clock"),
                 row.apply(BucketSettingDocument.EVENTS, "activity"),
                 row.apply(BucketSettingDocument.ACCESS_LOGS, "audit"),
                 row.apply(BucketSettingDocument.TAGS, "tag")));
-        if (api.role(session) != AppAdminRole.NONE) {
-            AdminServiceClient administration = api.administration(session);
-            Optional<ReplicationInfo> replication = administration.replications().stream()
-                    .filter(each -> each.bucket().equals(bucket))
-                    .findAny();
-            model.addAttribute("replication", replication.orElse(null));
-            protection.add(new SettingRow(
+        if (api.isAdministrator(session)) {
+            protection.add(new SettingRow.Source(
                     "replication",
                     "Replication",
                     "server",
-                    replication
+                    () -> replicationOf(bucket, session)
                             .map(each -> "To " + each.target() + ": " + each.state())
                             .orElse(OFF)));
-            management.add(new SettingRow(
+            management.add(new SettingRow.Source(
                     "quota",
                     "Quota",
                     "drive",
-                    summary(administration.bucket(bucket).quota())));
+                    () -> summary(api.administration(session).bucket(bucket).quota())));
         }
-        Map<String, List<SettingRow>> sections = new LinkedHashMap<>();
+        Map<String, List<SettingRow.Source>> sections = new LinkedHashMap<>();
         sections.put("Protection", protection);
         sections.put(
                 "Sharing",
@@ -101,9 +83,16 @@ public final class SettingsOverview {
                         row.apply(BucketSettingDocument.CORS, "link"),
                         row.apply(BucketSettingDocument.WEBSITE, "text")));
         sections.put("Management", management);
-        model.addAttribute("sections", sections);
+        model.addAttribute("sections", SettingRow.load(sections));
         model.addAttribute("access", access);
-        model.addAttribute("history", history.orElse(null));
+        return access;
+    }
+
+    /** Needs an admin role. */
+    public Optional<ReplicationInfo> replicationOf(String bucket, ConsoleSession session) {
+        return api.administration(session).replications().stream()
+                .filter(each -> each.bucket().equals(bucket))
+                .findAny();
     }
 
     private static String summary(BucketHistory history) {
@@ -116,7 +105,7 @@ public final class SettingsOverview {
             limits.add(FORMAT.bytes(quota.bytes()));
         }
         if (quota.objects() != null) {
-            limits.add(FORMAT.count(quota.objects(), "object", "objects"));
+            limits.add(FORMAT.count(quota.objects(), "file", "files"));
         }
         return limits.isEmpty() ? OFF : "At most " + String.join(" and ", limits);
     }

@@ -36,8 +36,8 @@ final class HistoryRetentionController {
 
     @GetMapping("/buckets/{bucket}/settings/history")
     String show(@PathVariable String bucket, ConsoleSession session, Model model) {
-        overview.add(bucket, session, model);
-        Optional<BucketHistory> history = Optional.ofNullable((BucketHistory) model.getAttribute("history"));
+        Optional<BucketHistory> history = api.historyOf(session, bucket, overview.add(bucket, session, model));
+        model.addAttribute("history", history.orElse(null));
         model.addAttribute(
                 "retentions",
                 Stream.concat(

@@ -38,8 +38,7 @@ public final class Account {
         this.session = session;
         this.api = api;
         this.role = api.role(session);
-        String own =
-                role == AppAdminRole.NONE ? "" : api.administration(session).ownTenant();
+        String own = api.isAdministrator(session) ? api.administration(session).ownTenant() : "";
         this.tenant = chosen.isEmpty() ? own : chosen;
         // A viewer keeps what its policies allow in its own account.
         this.byAdminRole = !tenant.equals(own)
@@ -57,7 +56,7 @@ public final class Account {
 
     /** Returns the first tenants that an administrator can choose. */
     public List<String> tenants() {
-        return role == AppAdminRole.NONE ? List.of() : administration().tenantNames(MAX_CHOICES);
+        return api.isAdministrator(session) ? administration().tenantNames(MAX_CHOICES) : List.of();
     }
 
     /** Returns the actions that fields suggest. */

@@ -1,12 +1,16 @@
 package dev.anvil.console.iam;
 
 import dev.anvil.client.XmlResponseElement;
+import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.IamClient;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Users, groups and roles with all that belongs to them, as the person may see and change them. */
 final class IdentityClient {
@@ -96,6 +100,33 @@ final class IdentityClient {
         Map<String, String> parameters = with(kind, name, POLICY_NAME, policy);
         parameters.put("PolicyDocument", document);
         XmlResponseElement _ = iam.call("Put" + kind.title() + POLICY, parameters);
+    }
+
+    /**
+     * Adds a policy whose name the console has chosen. An existing policy with that name may have been edited, so the
+     * new one gets another name unless both are known to be equal.
+     */
+    void addPolicy(IamIdentityType kind, String name, String policy, String document) {
+        boolean isFree = EmptyIfAccessDenied.get(
+                        () -> !inlinePolicies(kind, name).contains(policy)
+                                || haveEqualContent(policy(kind, name, policy), document))
+                .orElse(false);
+        putPolicy(
+                kind,
+                name,
+                isFree ? policy : policy + "-" + UUID.randomUUID().toString().substring(0, 8),
+                document);
+    }
+
+    private static boolean haveEqualContent(String stored, String document) {
+        try {
+            return JsonMapper.shared()
+                    .readTree(stored)
+                    .equals(JsonMapper.shared().readTree(document));
+        } catch (JacksonException _) {
+            // IAM refuses the document and names its mistake.
+            return false;
+        }
     }
 
     void deletePolicy(IamIdentityType kind, String name, String policy) {

@@ -2,10 +2,12 @@ package dev.anvil.console.iam;
 
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
+import dev.anvil.console.peer.EmptyIfAccessDenied;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -49,16 +51,41 @@ final class IdentityPolicyController {
         return "access/policy";
     }
 
+    /** @param isNew whether the person has typed the name, and so does not expect to replace a policy */
     @PostMapping("/access/{kinds}/{name}/policy")
     String save(
             @PathVariable String kinds,
             @PathVariable String name,
             @RequestParam String policy,
             @RequestParam String document,
+            @RequestParam(defaultValue = "false") boolean isNew,
             Account account,
             HttpServletResponse response) {
-        account.identities().putPolicy(IamIdentityType.of(kinds), name, policy, document);
+        IamIdentityType kind = IamIdentityType.of(kinds);
+        IdentityClient identities = account.identities();
+        if (isNew
+                && EmptyIfAccessDenied.get(
+                                () -> identities.inlinePolicies(kind, name).contains(policy))
+                        .orElse(false)) {
+            throw new ProblemException(
+                    HttpStatus.CONFLICT, "The policy " + policy + " exists already", "Choose another name.");
+        }
+        identities.putPolicy(kind, name, policy, document);
         Notice.success(response, "Saved the policy");
+        return "redirect:/access/{kinds}/{name}";
+    }
+
+    /** Adds a {@link PolicyProposal}. */
+    @PostMapping(path = "/access/{kinds}/{name}/policy", params = "proposal")
+    String allow(
+            @PathVariable String kinds,
+            @PathVariable String name,
+            @RequestParam String proposal,
+            @RequestParam String document,
+            Account account,
+            HttpServletResponse response) {
+        account.identities().addPolicy(IamIdentityType.of(kinds), name, proposal, document);
+        Notice.success(response, "Added the policy");
         return "redirect:/access/{kinds}/{name}";
     }
 
@@ -72,7 +99,7 @@ final class IdentityPolicyController {
             Account account,
             HttpServletResponse response) {
         Grant grant = Grant.of(level, bucket, folder);
-        account.identities().putPolicy(IamIdentityType.of(kinds), name, grant.name(), grant.document());
+        account.identities().addPolicy(IamIdentityType.of(kinds), name, grant.name(), grant.document());
         Notice.success(response, name + " may " + grant.text());
         return "redirect:/access/{kinds}/{name}";
     }

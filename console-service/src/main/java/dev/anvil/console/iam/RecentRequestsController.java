@@ -1,6 +1,5 @@
 package dev.anvil.console.iam;
 
-import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.RequestFilter;
 import dev.anvil.client.RequestInfo;
 import dev.anvil.console.page.ProblemException;
@@ -69,7 +68,7 @@ final class RecentRequestsController {
         model.addAttribute("tenant", tenant);
         model.addAttribute(
                 "tenants",
-                isAdministrator(session) ? api.administration(session).tenantNames(MAX_TENANTS) : List.of());
+                api.isAdministrator(session) ? api.administration(session).tenantNames(MAX_TENANTS) : List.of());
         return "access/requests";
     }
 
@@ -87,7 +86,7 @@ final class RecentRequestsController {
         RequestInfo.DenialInfo denial = request.denial();
         if (denial != null) {
             boolean ofThisAccount =
-                    !isAdministrator(session) || account.tenant().equals(request.tenant());
+                    !api.isAdministrator(session) || account.tenant().equals(request.tenant());
             model.addAttribute("statement", formatted(denial.statement()));
             model.addAttribute("proposals", PolicyProposal.of(denial));
             model.addAttribute("warnings", PolicyProposal.warnings(denial, kind == IamIdentityType.ROLE));
@@ -118,18 +117,14 @@ final class RecentRequestsController {
             case "InvalidAccessKeyId", "InvalidClientTokenId" ->
                 "The access key is mistyped, deleted, disabled or expired. It is not shown, because it might be a secret.";
             case "RequestTimeTooSkewed" -> "Set the clock of the client.";
-            case "QuotaExceeded" -> "Delete objects, or raise the quota of the bucket or tenant.";
+            case "QuotaExceeded" -> "Delete files, or raise the quota of the bucket or tenant.";
             default -> "";
         };
     }
 
     private List<RequestInfo> find(ConsoleSession session, String tenant, RequestFilter filter) {
-        return isAdministrator(session)
+        return api.isAdministrator(session)
                 ? api.administration(session).requests(tenant, filter)
                 : api.requests(session, filter);
-    }
-
-    private boolean isAdministrator(ConsoleSession session) {
-        return api.role(session) != AppAdminRole.NONE;
     }
 }

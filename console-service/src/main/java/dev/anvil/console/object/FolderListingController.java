@@ -67,6 +67,7 @@ final class FolderListingController {
         model.addAttribute("bucket", at == null ? description : description.withoutObjectChanges());
         model.addAttribute(
                 "history", api.historyOf(session, bucket, description).orElse(null));
+        Breadcrumbs.add(query.folder(), description, api.buckets(session), model);
         model.addAttribute("mayRestore", description.allowsRestores());
         Optional<BucketVersioningStatus> versioning = versioning(session, bucket);
         model.addAttribute("versioned", versioning.equals(Optional.of(BucketVersioningStatus.ENABLED)));

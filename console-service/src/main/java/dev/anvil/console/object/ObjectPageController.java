@@ -73,6 +73,7 @@ final class ObjectPageController {
                 ? List.of()
                 : permitted(() -> VersionEntry.list(client, bucket, key)).orElse(List.of());
         model.addAttribute("folder", folder);
+        Breadcrumbs.add(folder, bucketAccess, api.buckets(session), model);
         model.addAttribute("key", key);
         model.addAttribute("order", order);
         model.addAttribute("name", Folder.nameOf(key));

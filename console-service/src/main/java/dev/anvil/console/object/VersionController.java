@@ -1,5 +1,6 @@
 package dev.anvil.console.object;
 
+import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.S3ClientFactory;
@@ -65,7 +66,8 @@ final class VersionController {
         }
         Optional<String> before = text(client, bucket, key, earlier);
         Optional<String> after = text(client, bucket, key, later);
-        model.addAttribute("folder", Folder.of(bucket, key));
+        Folder folder = Folder.of(bucket, key);
+        model.addAttribute("folder", folder);
         model.addAttribute("key", key);
         model.addAttribute("name", Folder.nameOf(key));
         model.addAttribute("versions", versions);
@@ -79,9 +81,9 @@ final class VersionController {
                         ? previews.compare(before.get(), after.get(), request)
                         : null);
         model.addAttribute("truncated", Math.max(earlier.size(), later.size()) > Preview.MAX_BYTES);
-        model.addAttribute(
-                "bucket",
-                api.buckets(session).describe(bucket, Folder.of(bucket, key).prefix()));
+        BucketUsageAndPermissions access = api.buckets(session).describe(bucket, folder.prefix());
+        model.addAttribute("bucket", access);
+        Breadcrumbs.add(folder, access, api.buckets(session), model);
         return "compare";
     }
 

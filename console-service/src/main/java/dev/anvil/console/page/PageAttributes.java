@@ -44,7 +44,7 @@ final class PageAttributes extends OncePerRequestFilter {
         }
 
         public boolean administrator() {
-            return client.getObject().role(session) != AppAdminRole.NONE;
+            return client.getObject().isAdministrator(session);
         }
 
         public Set<String> sections() {

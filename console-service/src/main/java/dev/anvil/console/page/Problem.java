@@ -16,7 +16,7 @@ public record Problem(HttpStatus status, String title, String explanation) {
     private static final Set<String> INVALID_KEY = Set.of(
             "InvalidAccessKeyId", "InvalidClientTokenId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken");
 
-    static Problem of(Exception failure) {
+    public static Problem of(Exception failure) {
         return switch (failure) {
             case AwsServiceException aws -> of(aws);
             case StatusRuntimeException grpc -> of(grpc);

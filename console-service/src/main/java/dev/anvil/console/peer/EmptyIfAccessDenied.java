@@ -15,7 +15,8 @@ public final class EmptyIfAccessDenied {
         try {
             return Optional.of(call.get());
         } catch (AwsServiceException e) {
-            if (e.awsErrorDetails().errorCode().equals("AccessDenied")) {
+            if (e.awsErrorDetails() != null
+                    && "AccessDenied".equals(e.awsErrorDetails().errorCode())) {
                 return Optional.empty();
             }
             throw e;

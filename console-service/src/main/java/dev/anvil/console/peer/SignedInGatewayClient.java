@@ -98,7 +98,7 @@ public final class SignedInGatewayClient implements CredentialCheck, AutoCloseab
 
     /** Returns which of the pages "access" and "requests" the person can use. */
     public Set<String> sections(ConsoleSession session) {
-        if (role(session) != AppAdminRole.NONE) {
+        if (isAdministrator(session)) {
             return Set.copyOf(SECTIONS.values());
         }
         try {
@@ -134,6 +134,11 @@ public final class SignedInGatewayClient implements CredentialCheck, AutoCloseab
     /** Returns what the person may do on the administration pages. */
     public AppAdminRole role(ConsoleSession session) {
         return profile(session).role();
+    }
+
+    /** Returns whether the person has an admin role, which may be that of a viewer. */
+    public boolean isAdministrator(ConsoleSession session) {
+        return role(session) != AppAdminRole.NONE;
     }
 
     private static AppAdminRole roleOf(GatewayConnection gateway) {

@@ -1,6 +1,5 @@
 package dev.anvil.console.search;
 
-import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.BucketEntry;
 import dev.anvil.console.bucket.BucketSettingDocument;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
@@ -41,7 +40,7 @@ final class CommandPaletteController {
         for (BucketSettingDocument setting : BucketSettingDocument.values()) {
             settings.put(setting.path(), setting.title());
         }
-        if (api.role(session) != AppAdminRole.NONE) {
+        if (api.isAdministrator(session)) {
             settings.put("replication", "Replication");
             settings.put("quota", "Quota");
         }

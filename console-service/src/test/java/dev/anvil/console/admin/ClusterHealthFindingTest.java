@@ -18,7 +18,7 @@ class ClusterHealthFindingTest {
 
     private static RegisteredService storage(String state, String driveState, long used) {
         return new RegisteredService(
-                "id-" + state,
+                UUID.randomUUID().toString(),
                 "",
                 "node-1",
                 "storage",
@@ -30,7 +30,7 @@ class ClusterHealthFindingTest {
                         UUID.randomUUID().toString(),
                         "/data/drive-1",
                         "/dev/sdc",
-                        state,
+                        UUID.randomUUID().toString(),
                         driveState,
                         driveState.equals("down") ? "Input/output error" : "",
                         100,
@@ -48,7 +48,15 @@ class ClusterHealthFindingTest {
 
     @Test
     void healthyClusterHasNoFindings() {
-        assertThat(of(IDLE, RUNNING, storage("up", "up", 50))).isEmpty();
+        assertThat(of(IDLE, RUNNING, storage("up", "up", 50), storage("up", "up", 50)))
+                .isEmpty();
+    }
+
+    @Test
+    void missingRedundancyIsAFinding() {
+        assertThat(of(IDLE, RUNNING, storage("up", "up", 50)))
+                .extracting(finding -> finding.title() + ": " + finding.explanation())
+                .containsExactly("The failure of one disk can lose files: There is only one drive: add drives.");
     }
 
     @Test
@@ -86,7 +94,7 @@ class ClusterHealthFindingTest {
                 .filteredOn(finding -> finding.href().startsWith("/admin/cluster/drives/"))
                 .extracting(finding -> finding.title() + ": " + finding.explanation())
                 .containsExactly(
-                        "Drive drive-1 of node-1 has failed: Input/output error. One more failure loses objects.");
+                        "Drive drive-1 of node-1 has failed: Input/output error. One more failure loses data.");
     }
 
     @Test
@@ -95,12 +103,17 @@ class ClusterHealthFindingTest {
 
         assertThat(of(waiting, RUNNING, storage("draining", "up", 50)))
                 .extracting(ClusterHealthFinding::title)
-                .containsExactly("The drain of node node-1 cannot finish");
+                .contains("The drain of node node-1 cannot finish");
     }
 
     @Test
     void decommissionedNodeIsNoFinding() {
-        assertThat(of(IDLE, RUNNING, storage("up", "up", 50), storage("decommissioned", "up", 100)))
+        assertThat(of(
+                        IDLE,
+                        RUNNING,
+                        storage("up", "up", 50),
+                        storage("up", "up", 50),
+                        storage("decommissioned", "up", 100)))
                 .isEmpty();
     }
 }

@@ -39,6 +39,15 @@ class GrantTest {
     }
 
     @Test
+    void examplesOfTheEditorAreGrants() {
+        assertThat(PolicyExamples.IDENTITY_POLICIES.values())
+                .extracting(example -> PolicySummary.of("", example).sentences().getFirst())
+                .startsWith("May read BUCKET", "May read and write BUCKET/FOLDER/");
+        assertThat(PolicyExamples.IDENTITY_POLICIES.get("A home folder for each user"))
+                .contains("\"s3:prefix\": \"home/${aws:username}/*\"");
+    }
+
+    @Test
     void folderDoesNotIncludeItsNeighbours() {
         assertThat(Grant.of(Grant.Level.MANAGE, "team-files", "carla").document())
                 .contains("team-files/carla/*", "\"s3:prefix\":\"carla/*\"")

@@ -19,6 +19,18 @@ class NamesTest {
                 .containsExactly("photos", "(no name)");
     }
 
+    @Test
+    void foldersAboveTheFirstAllowedOneAreNoLinks() {
+        Folder folder = new Folder("team", "home/carla/2026/");
+        assertThat(Breadcrumbs.countClosed(folder, _ -> true)).isZero();
+        assertThat(Breadcrumbs.countClosed(folder, prefix -> prefix.startsWith("home/carla/")))
+                .isEqualTo(2);
+        assertThat(Breadcrumbs.countClosed(folder, _ -> false)).isEqualTo(4);
+        assertThat(Breadcrumbs.countClosed(new Folder("team", "a/".repeat(500)), _ -> false))
+                .as("the number of calls is limited")
+                .isLessThan(10);
+    }
+
     @ParameterizedTest
     @CsvSource({"a/b.txt, a/, b.txt", "b.txt, '', b.txt", "a/b/, a/, b", "a//, a/, (no name)"})
     void keyConsistsOfFolderAndName(String key, String folder, String name) {

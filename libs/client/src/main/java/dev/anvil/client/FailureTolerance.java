@@ -92,11 +92,11 @@ public record FailureTolerance(
     /** Returns the result as a short sentence without a period, which commands and the console show. */
     public String summary() {
         if (spareShards < 0) {
-            return "Some objects may be unreadable";
+            return "Some data may be unreadable";
         }
         if (disks == 0) {
             return missingDrives > 0 && spareShards == 0
-                    ? "One more failure loses objects"
+                    ? "One more failure loses data"
                     : "Does not survive the loss of a disk";
         }
         return "Survives the loss of " + count(disks, missingDrives > 0 ? "more disk" : "disk")
@@ -114,9 +114,9 @@ public record FailureTolerance(
         } else if (scheme.parity() == 0) {
             limits.add("There is only one drive: add drives.");
         } else if (missingDrives == 0 && spareShards < scheme.parity()) {
-            limits.add("New objects get fewer shards, because drives are full or drained.");
+            limits.add("New data gets fewer shards, because drives are full or drained.");
         } else if (missingDrives == 0 && storageNodes > 1 && nodes == 0) {
-            limits.add("The loss of a node loses objects: add nodes.");
+            limits.add("The loss of a node loses data: add nodes.");
         }
         return String.join(" ", limits);
     }

@@ -28,7 +28,7 @@ class FailureToleranceTest {
         assertThat(of(new TestCluster(1, 6)).text()).isEqualTo("4+2. Survives the loss of 2 disks.");
         assertThat(of(new TestCluster(6, 1)).text()).isEqualTo("4+2. Survives the loss of 2 disks or 2 nodes.");
         assertThat(of(new TestCluster(2, 6)).text())
-                .isEqualTo("8+4. Survives the loss of 4 disks. The loss of a node loses objects: add nodes.");
+                .isEqualTo("8+4. Survives the loss of 4 disks. The loss of a node loses data: add nodes.");
         assertThat(of(new TestCluster(1, 1)).text()).contains("Does not survive", "only one drive");
         assertThat(FailureTolerance.of(new TestCluster(1, 0).nodes())).isEmpty();
     }
@@ -44,8 +44,8 @@ class FailureToleranceTest {
         TestCluster cluster = new TestCluster(1, 6);
         assertThat(of(cluster.fail(0, 0)).text())
                 .isEqualTo("4+2. Survives the loss of 1 more disk. 1 drive is missing.");
-        assertThat(of(cluster.fail(0, 1)).summary()).isEqualTo("One more failure loses objects");
-        assertThat(of(cluster.fail(0, 2)).summary()).isEqualTo("Some objects may be unreadable");
+        assertThat(of(cluster.fail(0, 1)).summary()).isEqualTo("One more failure loses data");
+        assertThat(of(cluster.fail(0, 2)).summary()).isEqualTo("Some data may be unreadable");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.anvil.console.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Browser;
@@ -643,7 +644,7 @@ class ConsoleIT {
 
         openSetting("Lifecycle");
         page.getByLabel("Keys that begin with").fill("logs/");
-        page.getByLabel("Delete objects").fill("30");
+        page.getByLabel("Delete files").fill("30");
         click("Add rule");
         assertThat(page.getByText("Delete after 30 days.")).isVisible();
         saveJson(json().inputValue().replace("30", "7"));
@@ -659,12 +660,12 @@ class ConsoleIT {
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("This is not valid JSON");
 
         openSetting("Policy");
-        click("Anyone may read the objects");
+        click("Anyone may read the files");
         clickInDialog("Make public");
         assertThat(json()).hasValue(Pattern.compile("arn:aws:s3:::configured/\\*"));
         openSetting("Public access");
         click("Make private");
-        click("Let anyone list and read the objects");
+        click("Let anyone list and read the files");
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Make configured public?");
         assertThat(setting("Public access")).containsText("Private");
         clickInDialog("Make public");
@@ -709,7 +710,7 @@ class ConsoleIT {
         chooseUpload("Files").setFiles(new FilePayload[] {text("a.txt", "new"), text("b.txt", "new")});
         clickInDialog("Skip");
         assertNames("a.txt", "b.txt");
-        assertThat(page.locator("#usage")).containsText("2 objects");
+        assertThat(page.locator("#usage")).containsText("2 files");
         assertThat(stored("asked", "a.txt")).isEqualTo("a.txt");
 
         click("Menu of b.txt");
@@ -753,7 +754,7 @@ class ConsoleIT {
         page.waitForFileChooser(() -> click("Choose the folder again")).setFiles(trip);
 
         assertThat(page.getByText("Uploaded 3 files")).isVisible();
-        assertThat(page.locator(".folder-table")).containsText("5 files");
+        assertThat(page.locator(".folder-table td.number")).containsText("5 files");
         page.reload();
         assertThat(page.evaluate("localStorage.getItem('anvil.batches')")).isNull();
     }
@@ -810,12 +811,16 @@ class ConsoleIT {
         page.getByLabel("Deleted files").click();
         assertThat(link("a.txt")).isVisible();
         assertThat(link("b.txt")).isHidden();
+        assertThat(page.getByText("You are looking at deleted files")).isVisible();
         page.getByLabel("Select a.txt").check();
         click("Restore");
         assertThat(heading("No deleted files")).isVisible();
 
         page.getByLabel("Deleted files").click();
         assertThat(page.locator("a.name")).hasText(new String[] {"a.txt", "b.txt"});
+        assertThat(page.locator(".folder-table time").first()).hasText(Pattern.compile("just now|ago"));
+        assertThat(page.locator(".folder-table time").first())
+                .hasAttribute("title", Pattern.compile("\\d:\\d\\d:\\d\\d"));
         link("Size").click();
         assertThat(page.locator("a.name")).hasText(new String[] {"b.txt", "a.txt"});
     }
@@ -1231,8 +1236,11 @@ class ConsoleIT {
         try (GatewayConnection server = store.api()) {
             server.administration().setPublicAccess("posters", true);
         }
+        page.route("**/home/traffic?*", Route::abort);
         link("Home").click();
-        assertThat(heading("Everything is fine")).isVisible();
+        assertThat(page.getByText("The charts are not up to date")).isVisible();
+        page.unroute("**/home/traffic?*");
+        assertThat(page.locator(".findings h2")).hasText("The failure of one disk can lose files");
         assertThat(page.locator(".changes li").first()).containsText("admin made posters public");
         assertThat(page.locator(".changes time").first()).hasText(Pattern.compile("just now|ago"));
         assertThat(page.locator(".halves a.name").first()).hasText("posters");
@@ -1242,6 +1250,7 @@ class ConsoleIT {
         assertThat(page.locator("[data-series=reads] output"))
                 .not()
                 .hasText("–", new LocatorAssertions.HasTextOptions().setTimeout(SAMPLE_MILLIS));
+        assertThat(page.getByText("The charts are not up to date")).isHidden();
         assertThat(link("Grafana")).hasAttribute("href", GRAFANA);
         link("Cluster").click();
         assertThat(page.locator(".drive")).hasCount(1);
@@ -1251,6 +1260,9 @@ class ConsoleIT {
         assertThat(page.locator(".facts"))
                 .containsText(folder.resolve("data/drives/drive-1").toString());
         link("Cluster").first().click();
+        click("Add a node");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Other machines cannot reach this node");
+        page.keyboard().press("Escape");
         click("Drain");
         Locator dialog = page.getByRole(AriaRole.DIALOG);
         assertThat(dialog).containsText("anvil admin nodes drain");
@@ -1363,12 +1375,18 @@ class ConsoleIT {
         assertThat(link("Requests")).hasCount(0);
         link("team-files/carla/").click();
         upload("notes.txt", "Mine");
+        assertThat(page.locator(".breadcrumbs a")).hasText(new String[] {"Buckets"});
+        page.getByLabel("Search by name").fill("rules");
+        assertThat(page.getByText("Searched 1 file of this folder")).isVisible();
+        assertThat(link("Search the whole bucket")).hasCount(0);
         String rules = "/buckets/team-files/content?key=rules.txt";
         assertThat(page.request().get(rules).status()).isEqualTo(403);
         assertThat(page.request().get("/requests").status()).isEqualTo(403);
 
         signIn();
-        page.navigate("/requests?user=carla&status=DENIED");
+        page.navigate("/requests?user=carla");
+        assertThat(page.locator(".request-what")).containsText(new String[] {"rules.txt", "notes.txt"});
+        assertThat(page.locator(".request-table")).not().containsText(Pattern.compile("ListObjects|DescribeBucket"));
         page.locator("tr", new Page.LocatorOptions().setHasText("rules.txt"))
                 .getByText("Why?")
                 .click();
@@ -1487,6 +1505,15 @@ class ConsoleIT {
         assertMay("Allowed", "s3:GetObject", "minutes/june.txt");
         click("Save");
         assertThat(link("read-minutes")).isVisible();
+        assertThatThrownBy(() -> data().post(
+                                "/access/users/reader/policy",
+                                "policy",
+                                "read-minutes",
+                                "document",
+                                READ_MINUTES,
+                                "isNew",
+                                "true"))
+                .hasMessageContaining("exists already");
         assertMay("Allowed", "s3:GetObject", "minutes/june.txt");
         assertMay("Denied", "s3:DeleteObject", "minutes/june.txt");
 
