@@ -234,7 +234,7 @@ end $$;
 
 -- Deletes up to p_limit rows of a key for good, and their clones in the branches of the bucket. A delete marker is
 -- deleted after the objects that it hides, so no state shows one of them in between. Returns how many of the rows of
--- the bucket itself were objects.
+-- the bucket itself were objects, plus the objects that only branches still had.
 create or replace function purge_object(
     p_bucket uuid, p_key text, p_limit integer, p_reclaim_delay interval, out objects integer, out more boolean
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
@@ -346,7 +346,10 @@ begin
             perform note_purged_version(v);
         end if;
     end loop;
-    select count(*) into objects from unnest(gone) where bucket_id = p_bucket and not delete_marker;
+    objects := (select count(*) from unnest(gone) where bucket_id = p_bucket and not delete_marker) + (
+        select count(*) from (
+            select content_id(one) from unnest(gone) as one where not delete_marker
+            except select content_id(one) from unnest(gone) as one where bucket_id = p_bucket) as elsewhere);
     perform release_versions(gone, p_reclaim_delay);
 end $$;
 

@@ -92,7 +92,7 @@ class HistorySequencesIT {
         catalogue.put(bucket, "key", 5);
         catalogue.expiry.dropWhile(bucket, () -> true);
 
-        history.histories.purge(bucket, KEY);
+        assertThat(history.histories.purge(bucket, KEY)).isEqualTo(3);
 
         assertThat(List.of(snapshot, merged))
                 .allSatisfy(state -> assertThat(history.sizes(state)).isEmpty());
