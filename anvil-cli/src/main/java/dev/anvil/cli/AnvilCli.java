@@ -1,8 +1,8 @@
 package dev.anvil.cli;
 
 import dev.anvil.cli.connection.ConnectionOptions;
+import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.ErrorMessageFormatter;
-import dev.anvil.cli.output.Output;
 import dev.anvil.client.AppAdminRole;
 import dev.anvil.model.AppPolicy;
 import java.util.List;
@@ -34,13 +34,13 @@ public final class AnvilCli {
 
     /** Returns the client commands that these arguments need; without arguments all of them. */
     public static CommandLine commandLine(String... arguments) {
-        CommandLine commands = CommandTree.of(AnvilCommand.class, List.of(arguments));
+        CommandLine commands = LazyCommandTree.of(AnvilCommand.class, List.of(arguments));
         commands.registerConverter(AppPolicy.class, AnvilCli::parsePolicy);
         commands.registerConverter(AppAdminRole.class, AnvilCli::parseRole);
         commands.registerConverter(Long.TYPE, AnvilCli::parseWholeNumber);
         commands.registerConverter(Integer.TYPE, text -> Math.toIntExact(parseWholeNumber(text)));
         commands.setExecutionExceptionHandler((failure, command, _) -> {
-            Output.printFinalFailure(
+            CommandOutputMixin.printFinalFailure(
                     command,
                     ConnectionOptions.diagnose(command.getCommandSpec(), failure)
                             .orElseGet(() -> ErrorMessageFormatter.of(failure)));

@@ -9,7 +9,7 @@ import dev.anvil.cli.local.LogsCommand;
 import dev.anvil.cli.local.StatusCommand;
 import dev.anvil.cli.object.BucketCommands;
 import dev.anvil.cli.object.CopyCommand;
-import dev.anvil.cli.object.ListObjects;
+import dev.anvil.cli.object.ListObjectsCommand;
 import dev.anvil.cli.object.MoveCommand;
 import dev.anvil.cli.object.ObjectCommands;
 import dev.anvil.cli.object.RemoveObjectsCommand;
@@ -41,7 +41,7 @@ import picocli.CommandLine.HelpCommand;
             "Exit codes: 0 success, 1 failure, 2 invalid arguments."
         },
         subcommands = {
-            ListObjects.class,
+            ListObjectsCommand.class,
             CopyCommand.class,
             MoveCommand.class,
             SyncCommand.class,

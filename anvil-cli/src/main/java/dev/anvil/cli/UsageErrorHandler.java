@@ -1,6 +1,6 @@
 package dev.anvil.cli;
 
-import dev.anvil.cli.output.Output;
+import dev.anvil.cli.output.CommandOutputMixin;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -43,7 +43,7 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
         CommandLine command = failure.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
         // A mistyped option also causes other errors, such as a missing parameter.
-        Output.printFailure(
+        CommandOutputMixin.printFailure(
                 command,
                 name,
                 unknownWord(command.getCommandSpec(), command.getUnmatchedArguments())

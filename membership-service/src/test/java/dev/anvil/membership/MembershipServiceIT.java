@@ -11,7 +11,7 @@ import dev.anvil.model.NodeId;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ServiceCredential;
+import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.MembershipLink;
@@ -57,7 +57,7 @@ class MembershipServiceIT {
     private static final String SECRET = "a secret for this test only";
 
     private final ServiceChannelFactory channels = new ServiceChannelFactory(
-            new ServiceCredential(ClusterSecret.of(SECRET), InstantSource.system()),
+            new ClusterSecretProof(ClusterSecret.of(SECRET), InstantSource.system()),
             new InProcessServerRegistry(),
             Optional.empty());
     private final List<MembershipLink> links = new ArrayList<>();

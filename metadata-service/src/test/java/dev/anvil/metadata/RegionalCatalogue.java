@@ -6,27 +6,27 @@ import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.metadata.blob.BlobPlacementStore;
 import dev.anvil.metadata.blob.BlobSqlParameters;
-import dev.anvil.metadata.blob.Blobs;
-import dev.anvil.metadata.blob.ShardAgeSettings;
+import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.bucket.RegionalBucketRows;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.ServedDatabase;
 import dev.anvil.metadata.history.HistoryExpiry;
-import dev.anvil.metadata.listing.ObjectListings;
-import dev.anvil.metadata.multipart.UploadCompletions;
-import dev.anvil.metadata.multipart.Uploads;
-import dev.anvil.metadata.object.ObjectCommits;
-import dev.anvil.metadata.object.ObjectDeletions;
-import dev.anvil.metadata.object.ObjectLookups;
-import dev.anvil.metadata.object.ObjectUpdates;
+import dev.anvil.metadata.listing.ObjectLister;
+import dev.anvil.metadata.multipart.MultipartUploadCompleter;
+import dev.anvil.metadata.multipart.MultipartUploadStore;
+import dev.anvil.metadata.object.ObjectTagAclAndLockUpdater;
+import dev.anvil.metadata.object.ObjectVersionCommitter;
+import dev.anvil.metadata.object.ObjectVersionDeleter;
+import dev.anvil.metadata.object.ObjectVersionFinder;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
@@ -55,8 +55,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** The catalogue of a region on a separate database, with short methods for common test steps. */
 public final class RegionalCatalogue implements AutoCloseable {
     public static final int CONNECTIONS = 24;
-    public static final ShardAgeSettings RULES =
-            new ShardAgeSettings(Duration.ofHours(24), Duration.ofHours(48), Duration.ofSeconds(30));
+    public static final ShardDeletionSafetySettings RULES =
+            new ShardDeletionSafetySettings(Duration.ofHours(24), Duration.ofHours(48), Duration.ofSeconds(30));
     public static final HistorySettings WITHOUT_HISTORY = new HistorySettings(Duration.ZERO, Duration.ofSeconds(1));
     public static final List<DriveId> DRIVES = IntStream.range(0, 6)
             .mapToObj(drive -> new DriveId(new UUID(0x4000, drive + 1)))
@@ -68,14 +68,14 @@ public final class RegionalCatalogue implements AutoCloseable {
     public final JdbcClient jdbc;
     public final RegionalDatabase database;
     public final RegionalBucketRows buckets;
-    public final ObjectCommits commits;
-    public final ObjectLookups lookups;
-    public final ObjectDeletions deletions;
-    public final ObjectUpdates updates;
-    public final ObjectListings listings;
-    public final Uploads uploads;
-    public final UploadCompletions completions;
-    public final Blobs blobs;
+    public final ObjectVersionCommitter commits;
+    public final ObjectVersionFinder lookups;
+    public final ObjectVersionDeleter deletions;
+    public final ObjectTagAclAndLockUpdater updates;
+    public final ObjectLister listings;
+    public final MultipartUploadStore uploads;
+    public final MultipartUploadCompleter completions;
+    public final BlobPlacementStore blobs;
     public final RegionalUsageStore usage;
     public final HistoryExpiry expiry;
 
@@ -83,24 +83,24 @@ public final class RegionalCatalogue implements AutoCloseable {
         this(RULES);
     }
 
-    public RegionalCatalogue(ShardAgeSettings rules) {
+    public RegionalCatalogue(ShardDeletionSafetySettings rules) {
         this(rules, new ServedDatabase(Schema.REGIONAL, CONNECTIONS));
     }
 
-    public RegionalCatalogue(ShardAgeSettings rules, ServedDatabase pool) {
+    public RegionalCatalogue(ShardDeletionSafetySettings rules, ServedDatabase pool) {
         this.pool = pool;
         jdbc = JdbcClient.create(pool.dataSource());
         database = new RegionalDatabase(jdbc, new TransactionTemplate(new JdbcTransactionManager(pool.dataSource())));
         BlobSqlParameters parameters = new BlobSqlParameters(rules);
         buckets = new RegionalBucketRows(database, rules, WITHOUT_HISTORY);
-        commits = new ObjectCommits(database, parameters);
-        lookups = new ObjectLookups(database);
-        deletions = new ObjectDeletions(database, parameters, InstantSource.system());
-        updates = new ObjectUpdates(database);
-        listings = new ObjectListings(database);
-        uploads = new Uploads(database, parameters, InstantSource.system());
-        completions = new UploadCompletions(database, parameters);
-        blobs = new Blobs(database, rules);
+        commits = new ObjectVersionCommitter(database, parameters);
+        lookups = new ObjectVersionFinder(database);
+        deletions = new ObjectVersionDeleter(database, parameters, InstantSource.system());
+        updates = new ObjectTagAclAndLockUpdater(database);
+        listings = new ObjectLister(database);
+        uploads = new MultipartUploadStore(database, parameters, InstantSource.system());
+        completions = new MultipartUploadCompleter(database, parameters);
+        blobs = new BlobPlacementStore(database, rules);
         usage = new RegionalUsageStore(database);
         expiry = new HistoryExpiry(database, WITHOUT_HISTORY, rules);
     }
@@ -133,19 +133,19 @@ public final class RegionalCatalogue implements AutoCloseable {
         return VersionId.create(Instant.now());
     }
 
-    public static Preconditions ifMatch(String etag) {
-        return Preconditions.onTag(etag, null);
+    public static WritePreconditions ifMatch(String etag) {
+        return WritePreconditions.onTag(etag, null);
     }
 
-    public static Preconditions ifNoneMatch(String etag) {
-        return Preconditions.onTag(null, etag);
+    public static WritePreconditions ifNoneMatch(String etag) {
+        return WritePreconditions.onTag(null, etag);
     }
 
     public static ObjectCommit commit(BucketId bucket, String key, long size) {
-        return commit(bucket, key, size, Preconditions.NONE);
+        return commit(bucket, key, size, WritePreconditions.NONE);
     }
 
-    public static ObjectCommit commit(BucketId bucket, String key, long size, Preconditions preconditions) {
+    public static ObjectCommit commit(BucketId bucket, String key, long size, WritePreconditions preconditions) {
         return commit(bucket, key, versionId(), size, size == 0 ? null : blob(size), preconditions);
     }
 
@@ -156,7 +156,7 @@ public final class RegionalCatalogue implements AutoCloseable {
             VersionId id,
             long size,
             @Nullable BlobLayout blob,
-            Preconditions preconditions) {
+            WritePreconditions preconditions) {
         return new ObjectCommit(
                 bucket,
                 new ObjectKey(key),
@@ -185,7 +185,7 @@ public final class RegionalCatalogue implements AutoCloseable {
     }
 
     public DeletionSucceeded delete(BucketId bucket, String key) {
-        return deletions.delete(bucket, new DeletionRequest(new ObjectKey(key), null, Preconditions.NONE));
+        return deletions.delete(bucket, new DeletionRequest(new ObjectKey(key), null, WritePreconditions.NONE));
     }
 
     /** Deletes an object, and lets the history expire so that its blobs are released. */
@@ -195,7 +195,7 @@ public final class RegionalCatalogue implements AutoCloseable {
     }
 
     public DeletionSucceeded delete(BucketId bucket, String key, VersionId version) {
-        return deletions.delete(bucket, new DeletionRequest(new ObjectKey(key), version, Preconditions.NONE));
+        return deletions.delete(bucket, new DeletionRequest(new ObjectKey(key), version, WritePreconditions.NONE));
     }
 
     public static ObjectCopyCommit copy(BucketId fromBucket, String from, BucketId toBucket, String to) {
@@ -203,13 +203,13 @@ public final class RegionalCatalogue implements AutoCloseable {
                 fromBucket,
                 new ObjectKey(from),
                 null,
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 toBucket,
                 new ObjectKey(to),
                 versionId(),
                 null,
                 null,
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 null);
     }
 

@@ -1,13 +1,13 @@
 package dev.anvil.standalone;
 
 import dev.anvil.cli.instance.InstanceVariableNames;
-import dev.anvil.cli.output.Output;
+import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ServiceCredential;
+import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.tls.ClusterTls;
@@ -39,7 +39,7 @@ import picocli.CommandLine.Mixin;
         })
 final class BootstrapCommand implements Callable<Integer> {
     @Mixin
-    private final Output output = new Output();
+    private final CommandOutputMixin output = new CommandOutputMixin();
 
     private record Administrator(String clientId, String clientSecret, String region) {}
 
@@ -52,7 +52,7 @@ final class BootstrapCommand implements Callable<Integer> {
                 InstanceVariableNames.CLUSTER_SECRET, environment.getOrDefault("CLUSTER_SECRET", "")));
         RegionName region = region(environment.getOrDefault("REGION", ""));
         ManagedChannel channel = new ServiceChannelFactory(
-                        new ServiceCredential(secret, InstantSource.system()),
+                        new ClusterSecretProof(secret, InstantSource.system()),
                         new InProcessServerRegistry(),
                         ClusterTls.of(environment))
                 .open(metadata);

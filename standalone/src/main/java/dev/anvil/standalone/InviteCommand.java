@@ -1,12 +1,12 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.argument.DurationArgument;
+import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.instance.SupervisorPidFile;
-import dev.anvil.cli.output.Output;
+import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.standalone.join.Invitations;
@@ -57,12 +57,12 @@ final class InviteCommand implements Callable<Integer> {
             names = "--valid-for",
             paramLabel = "DURATION",
             defaultValue = "15m",
-            converter = DurationArgument.class,
+            converter = DurationConverter.class,
             description = "How long the command can be used, for example 15m or 2h (default: ${DEFAULT-VALUE}).")
     private Duration validity = Duration.ofMinutes(15);
 
     @Mixin
-    private final Output output = new Output();
+    private final CommandOutputMixin output = new CommandOutputMixin();
 
     private record Invitation(String command, String expires) {}
 
@@ -73,7 +73,7 @@ final class InviteCommand implements Callable<Integer> {
             throw new ClientFailure("no running instance in " + folder + ": start it with `"
                     + InvokedCommandName.asTyped() + " up --detach --data " + folder + "`");
         }
-        Optional<String> current = NetworkAccessRestarter.network(folder);
+        Optional<String> current = RestartForRemoteAccess.network(folder);
         if (current.isEmpty()) {
             joinNetwork(folder);
         } else if (network != null && !network.equals(current.get())) {
@@ -84,7 +84,7 @@ final class InviteCommand implements Callable<Integer> {
         EnvFile instance = EnvFile.read(folder.env());
         Instant now = Instant.now();
         JoinToken token = new JoinToken(
-                NetworkAccessRestarter.network(folder).orElseThrow(),
+                RestartForRemoteAccess.network(folder).orElseThrow(),
                 port(instance, InstanceVariableNames.ENDPOINT),
                 port(instance, InstanceVariableNames.S3_ENDPOINT),
                 clusterPort(instance),
@@ -114,7 +114,7 @@ final class InviteCommand implements Callable<Integer> {
         }
         System.err.println("The instance listens for this machine only. It restarts with the address " + address
                 + ", which takes a few seconds.");
-        new NetworkAccessRestarter(folder).run(address);
+        new RestartForRemoteAccess(folder).run(address);
     }
 
     private static int port(EnvFile instance, String variable) {

@@ -8,10 +8,10 @@ import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.NodeInfo;
+import dev.anvil.standalone.join.ClusterJoinProcedure;
 import dev.anvil.standalone.join.JoinToken;
-import dev.anvil.standalone.join.Joining;
 import dev.anvil.standalone.node.OwnAddressDetector;
-import dev.anvil.standalone.setting.RememberedSettings;
+import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;
@@ -65,7 +65,7 @@ final class JoinCommand implements Callable<Integer> {
         NewNodeDataFolder unused = NewNodeDataFolder.require(folder);
         UpSettings settings =
                 UpCommand.readSettings(options, environment(invitation)).withFreePorts(System.out::println);
-        Joining joining = new Joining(invitation, settings);
+        ClusterJoinProcedure joining = new ClusterJoinProcedure(invitation, settings);
         System.out.println("checking the ports of both machines");
         joining.requireReachableNode();
         Map<String, String> cluster = joining.requestSettings();
@@ -93,7 +93,7 @@ final class JoinCommand implements Callable<Integer> {
         Map<String, String> environment = new HashMap<>(System.getenv());
         OwnAddressDetector.towards(new InetSocketAddress(invitation.host(), invitation.apiPort()))
                 .ifPresent(address -> environment.merge(
-                        RememberedSettings.NETWORK, address, (set, own) -> set.isBlank() ? own : set));
+                        PersistedStartOptions.NETWORK, address, (set, own) -> set.isBlank() ? own : set));
         return environment;
     }
 

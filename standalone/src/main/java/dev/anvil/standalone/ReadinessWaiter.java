@@ -6,7 +6,7 @@ import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.MembershipClient;
-import dev.anvil.standalone.service.Services;
+import dev.anvil.standalone.service.ServiceLauncher;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
 import java.time.Duration;
@@ -26,7 +26,7 @@ final class ReadinessWaiter {
     private ReadinessWaiter() {}
 
     /** Returns the failures that the cluster survives, if it has drives and this node needs them. */
-    static Optional<FailureTolerance> await(UpSettings settings, Services services, StartupProgress progress)
+    static Optional<FailureTolerance> await(UpSettings settings, ServiceLauncher services, StartupProgress progress)
             throws InterruptedException {
         if (!settings.roles().runs(ServiceRole.GATEWAY) && !settings.roles().runs(ServiceRole.STORAGE)) {
             return Optional.empty();

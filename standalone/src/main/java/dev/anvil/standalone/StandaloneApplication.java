@@ -2,8 +2,8 @@ package dev.anvil.standalone;
 
 import dev.anvil.cli.AnvilCli;
 import dev.anvil.cli.UsageErrorHandler;
+import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.ErrorMessageFormatter;
-import dev.anvil.cli.output.Output;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.process.ConsoleProcessCommand;
 import picocli.CommandLine;
@@ -41,7 +41,8 @@ public final class StandaloneApplication {
     private static CommandLine commandLine() {
         CommandLine commands = new CommandLine(new StandaloneApplication());
         commands.setExecutionExceptionHandler((failure, failed, _) -> {
-            Output.printFailure(failed, "anvil " + failed.getCommandName(), ErrorMessageFormatter.of(failure));
+            CommandOutputMixin.printFailure(
+                    failed, "anvil " + failed.getCommandName(), ErrorMessageFormatter.of(failure));
             return failure instanceof InvalidSettingException
                     ? CommandLine.ExitCode.USAGE
                     : CommandLine.ExitCode.SOFTWARE;

@@ -106,7 +106,7 @@ final class UpCommand implements Callable<Integer> {
                 return 0;
             }
             AotContexts.enableIfApplicable(settings, System.getenv(), System.getProperties());
-            new Instance(settings, System.out).run();
+            new InstanceLifecycle(settings, System.out).run();
         }
         return 0;
     }

@@ -2,7 +2,7 @@ package dev.anvil.cli.admin;
 
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.connection.S3EndpointAndCredentials;
-import dev.anvil.cli.output.Output;
+import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.GatewayConnection;
 import java.util.Map;
@@ -16,7 +16,7 @@ final class AdminCommandMixin {
     private final ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin
-    private final Output output = new Output();
+    private final CommandOutputMixin output = new CommandOutputMixin();
 
     /** One or more calls on the same connection. */
     interface Request<T, X extends Exception> {

@@ -28,14 +28,14 @@ import picocli.CommandLine.Command;
             RebalanceCommands.class,
             AdminBucketCommands.class,
             ReplicationCommands.class,
-            AdministratorCommands.class,
+            AdministratorAccountCommands.class,
             IdentityProviderCommands.class,
-            SettingCommands.class,
+            GatewaySettingCommands.class,
             SecretEncryptionKeyCommands.class,
-            SweepCommands.class,
+            GarbageSweepCommands.class,
             ShowUsageCommand.class,
             ShowTrafficCommand.class,
-            ListAudit.class,
+            ListAuditLogCommand.class,
             VerifyCatalogueCommand.class,
             ImportMinioCommand.class
         })

@@ -1,6 +1,6 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.cli.argument.DurationArgument;
+import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.argument.Expiry;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AppAdminRole;
@@ -209,7 +209,7 @@ final class AppCommands {
                             names = "--overlap",
                             paramLabel = "DURATION",
                             defaultValue = "24h",
-                            converter = DurationArgument.class,
+                            converter = DurationConverter.class,
                             description =
                                     "How long the old secrets stay valid, at most 90d (default: ${DEFAULT-VALUE}).")
                     Duration overlap) {

@@ -29,7 +29,7 @@ final class IdentityProviderCommands {
             })
     int create(
             @Mixin AdminCommandMixin admin,
-            @Mixin TenantIssuerOptions provider,
+            @Mixin TenantOidcProviderOptions provider,
             @Option(
                             names = "--client-id",
                             paramLabel = "ID",
@@ -74,7 +74,7 @@ final class IdentityProviderCommands {
             name = "delete",
             description = "Delete an OpenID Connect provider of a tenant. Sessions that have begun continue.",
             mixinStandardHelpOptions = true)
-    int delete(@Mixin AdminCommandMixin admin, @Mixin TenantIssuerOptions provider) {
+    int delete(@Mixin AdminCommandMixin admin, @Mixin TenantOidcProviderOptions provider) {
         return admin.delete(
                 provider.issuer(),
                 server -> server.deleteIdentityProvider(provider.tenant(), provider.issuer()),

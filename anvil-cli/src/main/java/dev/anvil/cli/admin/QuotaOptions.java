@@ -1,6 +1,6 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.cli.argument.SizeLimitArgument;
+import dev.anvil.cli.argument.SizeLimitConverter;
 import dev.anvil.client.QuotaUpdate;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -11,14 +11,14 @@ final class QuotaOptions {
     @Option(
             names = "--quota-bytes",
             paramLabel = "SIZE",
-            converter = SizeLimitArgument.class,
+            converter = SizeLimitConverter.class,
             description = "The maximum size of all versions: 500GB, 2TiB, or none.")
     private @Nullable OptionalLong bytes;
 
     @Option(
             names = "--quota-objects",
             paramLabel = "N",
-            converter = SizeLimitArgument.class,
+            converter = SizeLimitConverter.class,
             description = "The maximum number of objects, or none.")
     private @Nullable OptionalLong objects;
 

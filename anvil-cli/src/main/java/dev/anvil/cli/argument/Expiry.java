@@ -34,7 +34,7 @@ public record Expiry(Optional<Instant> at) {
 
     private static Instant fromNow(String text) {
         try {
-            return Instant.now().plus(new DurationArgument().convert(text));
+            return Instant.now().plus(new DurationConverter().convert(text));
         } catch (TypeConversionException _) {
             throw new TypeConversionException("'" + text
                     + "' is not a point in time: write for example 2027-01-31, 2027-01-31T12:00:00Z, 30d or never");

@@ -3,8 +3,8 @@ package dev.anvil.cli.auth;
 import dev.anvil.cli.connection.Profiles;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
-import dev.anvil.cli.signin.SignIn;
 import dev.anvil.cli.signin.SignInSession;
+import dev.anvil.cli.signin.TerminalOidcSignIn;
 import dev.anvil.client.CaFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.signin.OpenIdClient;
@@ -138,8 +138,10 @@ public final class LoginCommand implements Callable<Integer> {
                 provider(sts, ca).withClientSecret(System.getenv().getOrDefault("ANVIL_SIGN_IN_CLIENT_SECRET", ""));
         SignInTokens tokens;
         try (OpenIdClient client = new OpenIdClient(identityProvider, CaFile.context(null))) {
-            SignIn signIn = new SignIn(client, this::print);
-            tokens = device || !SignIn.hasBrowser() ? signIn.withOtherDevice() : signIn.withBrowser(redirect);
+            TerminalOidcSignIn signIn = new TerminalOidcSignIn(client, this::print);
+            tokens = device || !TerminalOidcSignIn.hasBrowser()
+                    ? signIn.withOtherDevice()
+                    : signIn.withBrowser(redirect);
         }
         SignInSession session = SignInSession.open(gateway, sts, ca, identityProvider, role, duration, tokens);
         profiles.save(profile, session.toProfile());

@@ -1,7 +1,7 @@
 package dev.anvil.cli.auth;
 
 import dev.anvil.cli.connection.ConnectionOptions;
-import dev.anvil.cli.output.Output;
+import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.GatewayConnection;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -19,7 +19,7 @@ final class PrintTokenCommand implements Callable<Integer> {
     private final ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin
-    private final Output output = new Output();
+    private final CommandOutputMixin output = new CommandOutputMixin();
 
     @Option(
             names = "--scope",

@@ -1,11 +1,11 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.cli.argument.BucketNameConverter;
-import dev.anvil.cli.argument.DurationArgument;
-import dev.anvil.cli.argument.PointInTimeArgument;
-import dev.anvil.cli.argument.SizeLimitArgument;
+import dev.anvil.cli.argument.DurationConverter;
+import dev.anvil.cli.argument.PointInTimeConverter;
+import dev.anvil.cli.argument.SizeLimitConverter;
 import dev.anvil.cli.connection.S3EndpointAndCredentials;
-import dev.anvil.cli.output.ShellWord;
+import dev.anvil.cli.output.ShellArgumentQuoter;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
@@ -58,14 +58,15 @@ public final class BranchCommands {
             @Option(
                             names = "--at",
                             paramLabel = "WHEN",
-                            converter = PointInTimeArgument.class,
-                            description = "Begin with an earlier state, for example " + PointInTimeArgument.FORMS + ".")
+                            converter = PointInTimeConverter.class,
+                            description =
+                                    "Begin with an earlier state, for example " + PointInTimeConverter.FORMS + ".")
                     @Nullable
                     PointInTime at,
             @Option(
                             names = "--expires",
                             paramLabel = "DURATION",
-                            converter = DurationArgument.class,
+                            converter = DurationConverter.class,
                             description =
                                     "Delete the branch with its changes after this time, for example 2h (default: never).")
                     @Nullable
@@ -74,7 +75,7 @@ public final class BranchCommands {
                             names = "--size-limit",
                             paramLabel = "SIZE",
                             defaultValue = "none",
-                            converter = SizeLimitArgument.class,
+                            converter = SizeLimitConverter.class,
                             description =
                                     "The quota for the objects that are written to the branch, for example 10GiB.")
                     OptionalLong sizeLimit,
@@ -94,7 +95,9 @@ public final class BranchCommands {
     private static String text(CreatedBranch created, HistoryCommandMixin history) {
         Branch branch = created.branch();
         String summary = "branch " + branch.name() + " of " + branch.baseBucket() + " created"
-                + (branch.expires() == null ? "" : "; it is deleted at " + HistoryText.time(branch.expires()));
+                + (branch.expires() == null
+                        ? ""
+                        : "; it is deleted at " + HistoryOutputFormatter.time(branch.expires()));
         String review = "to review its changes: " + history.command("bucket", "merge", branch.name(), "--dry-run");
         CreatedBranch.Credentials keys = created.credentials();
         if (keys == null) {
@@ -105,7 +108,8 @@ public final class BranchCommands {
                 "\n",
                 "# " + summary,
                 "# " + review,
-                "# the credentials are valid until " + HistoryText.time(keys.expires()) + ", and are not shown again",
+                "# the credentials are valid until " + HistoryOutputFormatter.time(keys.expires())
+                        + ", and are not shown again",
                 export("AWS_ENDPOINT_URL", s3.endpoint().toString()),
                 export("AWS_ACCESS_KEY_ID", keys.accessKeyId()),
                 export("AWS_SECRET_ACCESS_KEY", keys.secretAccessKey()),
@@ -115,7 +119,7 @@ public final class BranchCommands {
     }
 
     private static String export(String variable, String value) {
-        return "export " + variable + "=" + ShellWord.of(value);
+        return "export " + variable + "=" + ShellArgumentQuoter.of(value);
     }
 
     @Command(
@@ -136,9 +140,9 @@ public final class BranchCommands {
             Table table = new Table("NAME", "BEGAN WITH THE STATE OF", "LAST MERGED", "EXPIRES");
             branches.forEach(branch -> table.row(
                     branch.name(),
-                    HistoryText.time(branch.baseTime()),
-                    HistoryText.time(branch.lastMerged()),
-                    HistoryText.time(branch.expires())));
+                    HistoryOutputFormatter.time(branch.baseTime()),
+                    HistoryOutputFormatter.time(branch.lastMerged()),
+                    HistoryOutputFormatter.time(branch.expires())));
             return branches.isEmpty()
                     ? "no branches; create one with `anvil bucket branch create " + bucket + " NAME`"
                     : table.render();

@@ -1,7 +1,7 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.cli.argument.BucketNameConverter;
-import dev.anvil.cli.argument.PointInTimeArgument;
+import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.model.PointInTime;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -31,7 +31,7 @@ public final class BucketDiffCommand implements Callable<Integer> {
             index = "0",
             paramLabel = "A[@WHEN]",
             converter = BucketState.Converter.class,
-            description = "The first bucket. WHEN is for example " + PointInTimeArgument.FORMS + ".")
+            description = "The first bucket. WHEN is for example " + PointInTimeConverter.FORMS + ".")
     private BucketState first = new BucketState("", "");
 
     @Parameters(
@@ -58,7 +58,7 @@ public final class BucketDiffCommand implements Callable<Integer> {
                         parts[0],
                         parts.length == 1
                                 ? ""
-                                : new PointInTimeArgument().convert(parts[1]).toString());
+                                : new PointInTimeConverter().convert(parts[1]).toString());
             }
         }
     }

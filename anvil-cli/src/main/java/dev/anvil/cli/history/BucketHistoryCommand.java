@@ -2,7 +2,7 @@ package dev.anvil.cli.history;
 
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.output.HumanReadableBytes;
-import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.history.Branch;
 import dev.anvil.client.history.BucketChangeInfo;
@@ -76,14 +76,14 @@ public final class BucketHistoryCommand implements Callable<Integer> {
         Table table = new Table("bucket", bucket);
         Branch branch = state.branch();
         if (branch != null) {
-            table.row("branch of", branch.baseBucket() + " as of " + HistoryText.time(branch.baseTime()));
+            table.row("branch of", branch.baseBucket() + " as of " + HistoryOutputFormatter.time(branch.baseTime()));
         }
         table.row(
                 "retention",
                 (state.isOn() ? HumanDurationFormat.format(state.retention()) : "off")
                         + (state.defaultRetention() ? " (the default)" : ""));
         if (state.isOn()) {
-            table.row("can be restored to", "any time since " + HistoryText.earliestTime(state.earliest()));
+            table.row("can be restored to", "any time since " + HistoryOutputFormatter.earliestTime(state.earliest()));
         }
         return table.row("size of the history", new HumanReadableBytes(state.historyBytes()))
                 .row("  only for snapshots and branches", new HumanReadableBytes(state.snapshotBytes()))
@@ -96,10 +96,10 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                 new Table("STARTED", "CHANGE", "PREFIX", "STATE", "ADDED", "REPLACED", "DELETED", "UNDO WITH --to");
         for (BucketChangeInfo change : changes) {
             table.row(
-                    HistoryText.time(change.started()),
-                    HistoryText.lowerCase(change.kind()),
-                    change.prefix().isEmpty() ? "-" : PlainText.escaped(change.prefix()),
-                    HistoryText.lowerCase(change.state()),
+                    HistoryOutputFormatter.time(change.started()),
+                    HistoryOutputFormatter.lowerCase(change.kind()),
+                    change.prefix().isEmpty() ? "-" : HumanReadableText.escaped(change.prefix()),
+                    HistoryOutputFormatter.lowerCase(change.state()),
                     change.added(),
                     change.replaced(),
                     change.deleted(),
@@ -113,8 +113,10 @@ public final class BucketHistoryCommand implements Callable<Integer> {
             return "";
         }
         String undo = history.restoreCommand(ObjectSelection.wholeBucket(bucket), deletion.undoAt());
-        return "\nwarning: " + PlainText.count(deletion.objects(), "object") + " were deleted or overwritten since "
-                + HistoryText.time(deletion.started()) + "\nto list them: " + undo + " --dry-run\nto undo this: "
+        return "\nwarning: " + HumanReadableText.count(deletion.objects(), "object")
+                + " were deleted or overwritten since "
+                + HistoryOutputFormatter.time(deletion.started()) + "\nto list them: " + undo
+                + " --dry-run\nto undo this: "
                 + undo;
     }
 }

@@ -1,6 +1,6 @@
 package dev.anvil.cli.history;
 
-import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectServiceClient;
@@ -47,8 +47,8 @@ final class BulkChangeCommandMixin {
         return DifferenceListMixin.list(summary) + "dry run: " + subject
                 + (summary.objects() == 0
                         ? " would change nothing"
-                        : " would change " + PlainText.count(summary.objects(), "object") + ": "
-                                + HistoryText.totals(summary));
+                        : " would change " + HumanReadableText.count(summary.objects(), "object") + ": "
+                                + HistoryOutputFormatter.totals(summary));
     }
 
     /** Waits for the end of a change, so that the next command can change the bucket again. */
@@ -57,9 +57,9 @@ final class BulkChangeCommandMixin {
             return planned.await(started, change -> {
                 status.show(
                         change.isVisible()
-                                ? "visible; storing " + PlainText.count(change.objects(), "object")
+                                ? "visible; storing " + HumanReadableText.count(change.objects(), "object")
                                         + " (continues after Ctrl-C)"
-                                : "preparing: " + PlainText.count(change.objects(), "object")
+                                : "preparing: " + HumanReadableText.count(change.objects(), "object")
                                         + " (continues after Ctrl-C)");
                 return true;
             });
@@ -97,6 +97,6 @@ final class BulkChangeCommandMixin {
         String undo = history.restoreCommand(objects, change.undoAt());
         return history.show(
                 new Report(objects.bucket(), change, undo),
-                () -> done + ": " + HistoryText.totals(change) + "\nto undo this: " + undo);
+                () -> done + ": " + HistoryOutputFormatter.totals(change) + "\nto undo this: " + undo);
     }
 }

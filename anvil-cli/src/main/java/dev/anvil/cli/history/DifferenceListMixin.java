@@ -1,7 +1,7 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.cli.output.HumanReadableBytes;
-import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ObjectEntry;
@@ -29,7 +29,7 @@ final class DifferenceListMixin {
     DifferencePages.Summary summarize(DifferencePages pages) {
         try (StatusLine status = new StatusLine()) {
             return pages.summarize(Math.max(0, limit), found -> {
-                status.show("comparing: " + PlainText.count(found, "difference"));
+                status.show("comparing: " + HumanReadableText.count(found, "difference"));
                 return true;
             });
         }
@@ -62,7 +62,10 @@ final class DifferenceListMixin {
     int show(HistoryCommandMixin history, Function<HistoryServiceClient, DifferencePages> request) {
         DifferencePages.Summary summary = history.send(server -> summarize(request.apply(server)));
         return history.show(
-                summary, () -> summary.objects() == 0 ? "no differences" : list(summary) + HistoryText.totals(summary));
+                summary,
+                () -> summary.objects() == 0
+                        ? "no differences"
+                        : list(summary) + HistoryOutputFormatter.totals(summary));
     }
 
     /** Returns complete lines, or nothing if no difference is listed. */
@@ -73,13 +76,13 @@ final class DifferenceListMixin {
         Table table = new Table("CHANGE", "SIZE", "KEY");
         for (Difference difference : summary.differences()) {
             table.row(
-                    HistoryText.lowerCase(difference.kind()) + (difference.conflict() ? ", CONFLICT" : ""),
+                    HistoryOutputFormatter.lowerCase(difference.kind()) + (difference.conflict() ? ", CONFLICT" : ""),
                     new HumanReadableBytes(difference.size()),
                     difference.key());
         }
         return table.render()
                 + (summary.omitted() == 0
                         ? ""
-                        : "and " + PlainText.count(summary.omitted(), "more object") + ": increase --limit\n");
+                        : "and " + HumanReadableText.count(summary.omitted(), "more object") + ": increase --limit\n");
     }
 }

@@ -3,8 +3,8 @@ package dev.anvil.cli.history;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.connection.S3EndpointAndCredentials;
 import dev.anvil.cli.instance.InvokedCommandName;
-import dev.anvil.cli.output.Output;
-import dev.anvil.cli.output.ShellWord;
+import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.cli.output.ShellArgumentQuoter;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
@@ -21,7 +21,7 @@ final class HistoryCommandMixin {
     private final ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin
-    private final Output output = new Output();
+    private final CommandOutputMixin output = new CommandOutputMixin();
 
     GatewayConnection open() {
         return connection.open();
@@ -47,7 +47,7 @@ final class HistoryCommandMixin {
     String command(String... arguments) {
         return InvokedCommandName.asTyped() + " "
                 + Stream.concat(Arrays.stream(arguments), connection.arguments().stream())
-                        .map(ShellWord::of)
+                        .map(ShellArgumentQuoter::of)
                         .collect(Collectors.joining(" "));
     }
 

@@ -1,7 +1,7 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.cli.argument.BucketNameConverter;
-import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.Branch;
 import dev.anvil.client.history.BucketChangeInfo;
@@ -58,7 +58,7 @@ public final class MergeCommand implements Callable<Integer> {
             var _ = history.show(summary, () -> BulkChangeCommandMixin.previewText(summary, "merging " + subject));
             if (summary.conflicts() > 0 && !overwrite) {
                 throw new ClientFailure("the merge would be refused because of "
-                        + PlainText.count(summary.conflicts(), "conflict") + ". " + advice(target));
+                        + HumanReadableText.count(summary.conflicts(), "conflict") + ". " + advice(target));
             }
             return 0;
         }
@@ -67,7 +67,7 @@ public final class MergeCommand implements Callable<Integer> {
             var _ = history.show(
                     new BulkChangeCommandMixin.Report(target, merged, null),
                     () -> merged.conflicts().stream()
-                            .map(key -> "conflict: " + PlainText.escaped(key))
+                            .map(key -> "conflict: " + HumanReadableText.escaped(key))
                             .collect(Collectors.joining("\n")));
             throw new ClientFailure(
                     name + " was not merged because of conflicts; --dry-run lists all of them. " + advice(target));

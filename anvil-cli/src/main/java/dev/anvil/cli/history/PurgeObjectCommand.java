@@ -1,7 +1,7 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.cli.argument.ObjectReference;
-import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -38,6 +38,6 @@ public final class PurgeObjectCommand implements Callable<Integer> {
         }
         return history.show(
                 new Purged(object.bucket(), object.key(), versions),
-                () -> "purged " + object + ": " + PlainText.count(versions, "version") + " deleted for good");
+                () -> "purged " + object + ": " + HumanReadableText.count(versions, "version") + " deleted for good");
     }
 }

@@ -2,9 +2,9 @@ package dev.anvil.cli.history;
 
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.ObjectReference;
-import dev.anvil.cli.argument.PointInTimeArgument;
+import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.HumanReadableBytes;
-import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.history.BucketChangeInfo;
@@ -49,8 +49,8 @@ public final class RestoreCommand implements Callable<Integer> {
             names = "--to",
             required = true,
             paramLabel = "WHEN",
-            converter = PointInTimeArgument.class,
-            description = "For example " + PointInTimeArgument.FORMS + ".")
+            converter = PointInTimeConverter.class,
+            description = "For example " + PointInTimeConverter.FORMS + ".")
     private PointInTime to = new PointInTime.Time(Instant.EPOCH);
 
     @Option(names = "--single-key", description = "Restore only the object whose key is PREFIX.")
@@ -79,7 +79,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private int restore(HistoryServiceClient server, ObjectSelection objects) {
         PendingBucketChange planned = server.restore(objects, to.toString());
-        String subject = objects + " to " + HistoryText.point(to);
+        String subject = objects + " to " + HistoryOutputFormatter.point(to);
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
             return history.show(summary, () -> BulkChangeCommandMixin.previewText(summary, "restoring " + subject));
@@ -89,7 +89,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 objects,
                 BulkChangeCommandMixin.run(planned, objects.bucket()),
                 "restored " + subject,
-                "nothing to restore: " + objects + " has not changed since " + HistoryText.point(to));
+                "nothing to restore: " + objects + " has not changed since " + HistoryOutputFormatter.point(to));
     }
 
     private int restoreInto(GatewayConnection server, ObjectSelection objects, String target) {
@@ -98,7 +98,8 @@ public final class RestoreCommand implements Callable<Integer> {
             return history.show(
                     summary,
                     () -> BulkChangeCommandMixin.previewText(
-                            summary, "restoring " + objects + " as of " + HistoryText.point(to) + " into " + target));
+                            summary,
+                            "restoring " + objects + " as of " + HistoryOutputFormatter.point(to) + " into " + target));
         }
         if (target.equals(objects.bucket())) {
             throw new ClientFailure("--into needs the name of a new bucket; omit it to restore " + target + " itself");
@@ -110,8 +111,8 @@ public final class RestoreCommand implements Callable<Integer> {
                 BulkChangeCommandMixin.run(server.history().restoreInto(objects, to.toString(), target), target);
         return history.show(
                 new BulkChangeCommandMixin.Report(target, restored, null),
-                () -> "created bucket " + target + " with " + PlainText.count(restored.added(), "object") + " ("
+                () -> "created bucket " + target + " with " + HumanReadableText.count(restored.added(), "object") + " ("
                         + new HumanReadableBytes(restored.bytes()) + ") from " + objects + " as of "
-                        + HistoryText.point(to));
+                        + HistoryOutputFormatter.point(to));
     }
 }

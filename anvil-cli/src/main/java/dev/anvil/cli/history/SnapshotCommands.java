@@ -2,7 +2,7 @@ package dev.anvil.cli.history;
 
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.Expiry;
-import dev.anvil.cli.argument.PointInTimeArgument;
+import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
@@ -61,7 +61,7 @@ public final class SnapshotCommands {
         return history.show(
                 snapshot,
                 () -> "snapshot " + snapshot.name() + " of " + bucket + " created"
-                        + (lockedUntil == null ? "" : ", locked until " + HistoryText.time(lockedUntil))
+                        + (lockedUntil == null ? "" : ", locked until " + HistoryOutputFormatter.time(lockedUntil))
                         + (snapshot.bucketName().isEmpty()
                                 ? "\nS3 clients read it with the header x-anvil-at: " + snapshot.name()
                                 : "\nS3 clients read it as the bucket " + snapshot.bucketName()));
@@ -89,9 +89,9 @@ public final class SnapshotCommands {
             Table table = new Table("NAME", "CREATED", "LOCKED UNTIL", "EXPIRES", "BUCKET FOR S3 CLIENTS");
             snapshots.forEach(snapshot -> table.row(
                     snapshot.name(),
-                    HistoryText.time(snapshot.created()),
-                    HistoryText.time(snapshot.lockedUntil()),
-                    HistoryText.time(snapshot.expires()),
+                    HistoryOutputFormatter.time(snapshot.created()),
+                    HistoryOutputFormatter.time(snapshot.lockedUntil()),
+                    HistoryOutputFormatter.time(snapshot.expires()),
                     snapshot.bucketName().isEmpty() ? "-" : snapshot.bucketName()));
             return snapshots.isEmpty()
                     ? "no snapshots; create one with `anvil bucket snapshot create " + bucket + "`"
@@ -134,14 +134,14 @@ public final class SnapshotCommands {
             @Parameters(
                             index = "1",
                             paramLabel = "FROM",
-                            converter = PointInTimeArgument.class,
+                            converter = PointInTimeConverter.class,
                             description = "A snapshot or a time.")
                     PointInTime from,
             @Parameters(
                             index = "2",
                             arity = "0..1",
                             paramLabel = "TO",
-                            converter = PointInTimeArgument.class,
+                            converter = PointInTimeConverter.class,
                             description = "A snapshot or a time (default: the present).")
                     @Nullable
                     PointInTime to,
@@ -183,7 +183,7 @@ public final class SnapshotCommands {
         return history.show(
                 snapshot,
                 () -> "snapshot " + name + " of " + bucket + " is locked until "
-                        + HistoryText.time(snapshot.lockedUntil()));
+                        + HistoryOutputFormatter.time(snapshot.lockedUntil()));
     }
 
     @Command(

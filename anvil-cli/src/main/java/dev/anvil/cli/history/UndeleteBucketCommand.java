@@ -1,9 +1,9 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.cli.argument.BucketNameConverter;
-import dev.anvil.cli.argument.PointInTimeArgument;
+import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.HumanReadableBytes;
-import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.BucketChangeInfo;
@@ -39,7 +39,7 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
     @Option(
             names = "--since",
             paramLabel = "WHEN",
-            converter = PointInTimeArgument.class,
+            converter = PointInTimeConverter.class,
             description =
                     "Bring back only the objects that were deleted after this time (default: all that the history has).")
     private @Nullable PointInTime since;
@@ -54,8 +54,10 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
         List<DeletedBucketInfo> buckets = history.send(HistoryServiceClient::deletedBuckets);
         return history.show(buckets, () -> {
             Table table = new Table("NAME", "DELETED", "KEPT UNTIL");
-            buckets.forEach(
-                    each -> table.row(each.name(), HistoryText.time(each.deleted()), HistoryText.time(each.expires())));
+            buckets.forEach(each -> table.row(
+                    each.name(),
+                    HistoryOutputFormatter.time(each.deleted()),
+                    HistoryOutputFormatter.time(each.expires())));
             return buckets.isEmpty()
                     ? "no deleted buckets are kept"
                     : table.render() + "to bring one back: " + history.command("bucket", "undelete", "NAME");
@@ -77,7 +79,7 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
         }
         return history.show(
                 new BulkChangeCommandMixin.Report(name, undeleted, null),
-                () -> "brought back bucket " + name + " with " + PlainText.count(undeleted.added(), "object") + " ("
-                        + new HumanReadableBytes(undeleted.bytes()) + ")");
+                () -> "brought back bucket " + name + " with " + HumanReadableText.count(undeleted.added(), "object")
+                        + " (" + new HumanReadableBytes(undeleted.bytes()) + ")");
     }
 }

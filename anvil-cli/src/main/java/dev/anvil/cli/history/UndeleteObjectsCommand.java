@@ -1,9 +1,9 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.cli.argument.ObjectReference;
-import dev.anvil.cli.argument.PointInTimeArgument;
+import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.HumanReadableBytes;
-import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.DifferencePages;
@@ -49,10 +49,10 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
     @Option(
             names = "--since",
             paramLabel = "WHEN",
-            converter = PointInTimeArgument.class,
+            converter = PointInTimeConverter.class,
             description =
                     "Only objects that were deleted after this time (default: all that the history has). For example "
-                            + PointInTimeArgument.FORMS + ".")
+                            + PointInTimeConverter.FORMS + ".")
     private @Nullable PointInTime since;
 
     @Mixin
@@ -82,13 +82,13 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
         String undo = history.restoreCommand(objects, undeleted.undoAt());
         return history.show(
                 new BulkChangeCommandMixin.Report(objects.bucket(), undeleted, undo),
-                () -> "brought back " + (recursive ? PlainText.count(undeleted.added(), "object") + " in " : "")
+                () -> "brought back " + (recursive ? HumanReadableText.count(undeleted.added(), "object") + " in " : "")
                         + objects + " (" + new HumanReadableBytes(undeleted.bytes()) + ")\nto undo this: " + undo);
     }
 
     private String nothingFound(ObjectSelection objects) {
         return "the history has no object " + (recursive ? "in " : "") + objects + " that is deleted"
-                + (since == null ? "" : " since " + HistoryText.point(since)) + ". "
+                + (since == null ? "" : " since " + HistoryOutputFormatter.point(since)) + ". "
                 + (recursive ? "" : "For a folder add --recursive. ")
                 + "For overwritten objects use `anvil bucket restore`; `anvil bucket history " + objects.bucket()
                 + "` shows how far the history goes back";

@@ -44,7 +44,7 @@ final class InstanceStatusReader {
                     folder.toString(),
                     "starting or stopping",
                     pid,
-                    LastWarning.in(folder.log(), startOf(pid.getAsLong())));
+                    LastLogWarningFinder.in(folder.log(), startOf(pid.getAsLong())));
         }
         EnvFile env = EnvFile.read(folder.env());
         // A node without a gateway cannot report the cluster, and one without an access key cannot be asked.

@@ -1,6 +1,6 @@
 package dev.anvil.cli.local;
 
-import dev.anvil.cli.argument.DurationArgument;
+import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.client.ClientFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -53,7 +53,7 @@ public final class LogsCommand implements Callable<Integer> {
     @Option(
             names = "--since",
             paramLabel = "DURATION",
-            converter = DurationArgument.class,
+            converter = DurationConverter.class,
             description = "Only this last period, such as 10m or 2h.")
     private @Nullable Duration since;
 

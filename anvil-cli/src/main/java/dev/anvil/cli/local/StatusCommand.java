@@ -1,6 +1,6 @@
 package dev.anvil.cli.local;
 
-import dev.anvil.cli.output.Output;
+import dev.anvil.cli.output.CommandOutputMixin;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -23,7 +23,7 @@ public final class StatusCommand implements Callable<Integer> {
     private boolean memory;
 
     @Mixin
-    private final Output output = new Output();
+    private final CommandOutputMixin output = new CommandOutputMixin();
 
     @Override
     public Integer call() throws IOException {

@@ -37,7 +37,7 @@ final class BucketSettingsImport {
     boolean isMarked() throws IOException, InterruptedException {
         try {
             return find(anvil, "tagging").orElse("").contains("<Key>" + MARK + "</Key>");
-        } catch (StoreRequestException e) {
+        } catch (S3StoreRequestException e) {
             // The import could not have marked such a bucket.
             if (e.isForbidden()) {
                 return false;
@@ -48,9 +48,9 @@ final class BucketSettingsImport {
 
     /** Returns whether the bucket can be imported. Otherwise applications may use it, even if it is empty now. */
     boolean prepare(boolean again) throws IOException, InterruptedException {
-        if (anvil.find(StoreRequest.of("HEAD", bucket)).isEmpty()) {
+        if (anvil.find(S3StoreRequest.of("HEAD", bucket)).isEmpty()) {
             anvil.send(
-                    StoreRequest.of("PUT", bucket)
+                    S3StoreRequest.of("PUT", bucket)
                             .with(hasObjectLock() ? Map.of("x-amz-bucket-object-lock-enabled", "true") : Map.of()),
                     "<CreateBucketConfiguration><Tags>" + MARK_ELEMENT + "</Tags></CreateBucketConfiguration>");
         } else if (!again && !isMarked()) {
@@ -85,12 +85,12 @@ final class BucketSettingsImport {
         return "<VersioningConfiguration><Status>" + status + "</Status></VersioningConfiguration>";
     }
 
-    private StoreRequest put(String setting) {
-        return StoreRequest.of("PUT", bucket).with(setting, "");
+    private S3StoreRequest put(String setting) {
+        return S3StoreRequest.of("PUT", bucket).with(setting, "");
     }
 
     private Optional<String> find(S3StoreClient store, String setting) throws IOException, InterruptedException {
-        return store.find(StoreRequest.of("GET", bucket).with(setting, ""));
+        return store.find(S3StoreRequest.of("GET", bucket).with(setting, ""));
     }
 
     /** @param status replaces that of the rules, unless it is empty */
@@ -106,7 +106,7 @@ final class BucketSettingsImport {
                                         .replace("<Status>Enabled</Status>", "<Status>" + status + "</Status>"));
             } else if (find(anvil, setting).isPresent()) {
                 // It was deleted in MinIO since the last import, for example to close a public bucket.
-                anvil.send(StoreRequest.of("DELETE", bucket).with(setting, ""));
+                anvil.send(S3StoreRequest.of("DELETE", bucket).with(setting, ""));
             }
         } catch (IOException e) {
             problems.add("bucket " + bucket + ": " + setting + ": " + e.getMessage());
@@ -117,7 +117,7 @@ final class BucketSettingsImport {
 
     private void copyQuota(AdminServiceClient server) throws IOException, InterruptedException {
         JsonElement bytes = Json.parseObject(
-                        minio.send(new StoreRequest("GET", "/minio/admin/v3/get-bucket-quota").with("bucket", bucket))
+                        minio.send(new S3StoreRequest("GET", "/minio/admin/v3/get-bucket-quota").with("bucket", bucket))
                                 .body())
                 .get("quota");
         if (bytes != null && bytes.getAsLong() > 0) {
@@ -132,7 +132,7 @@ final class BucketSettingsImport {
         if (versioning().equals("Suspended")) {
             try {
                 anvil.send(put("versioning"), versioning("Suspended"));
-            } catch (StoreRequestException e) {
+            } catch (S3StoreRequestException e) {
                 problems.add("bucket " + bucket + ": its versioning is still enabled, because objects were copied"
                         + " in the last minutes. Suspend it later: aws s3api put-bucket-versioning --bucket " + bucket
                         + " --versioning-configuration Status=Suspended");
@@ -142,7 +142,7 @@ final class BucketSettingsImport {
         if (tagging.isPresent()) {
             anvil.send(put("tagging"), tagging.get());
         } else {
-            anvil.send(StoreRequest.of("DELETE", bucket).with("tagging", ""));
+            anvil.send(S3StoreRequest.of("DELETE", bucket).with("tagging", ""));
         }
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class BucketVersionSynchronizer {
     private final VersionListing from;
     private final VersionListing to;
-    private final VersionTransfer transfer;
+    private final ObjectVersionTransfer transfer;
     private final ImportProgress progress;
     private final boolean additionsOnly;
     private final Executor executor;
@@ -39,7 +39,7 @@ final class BucketVersionSynchronizer {
     BucketVersionSynchronizer(
             VersionListing from,
             VersionListing to,
-            VersionTransfer transfer,
+            ObjectVersionTransfer transfer,
             ImportProgress progress,
             boolean additionsOnly,
             Executor executor,

@@ -17,7 +17,7 @@ record ListedVersion(
         Instant modified,
         String etag,
         long size,
-        @Nullable VersionSettings settings) {
+        @Nullable MutableVersionAttributes settings) {
     private static final int UUID_VERSION_DIGIT = 12;
 
     boolean isNull() {

@@ -177,7 +177,7 @@ public final class MinioImport implements AutoCloseable {
     }
 
     private static List<String> buckets(S3StoreClient store) throws IOException, InterruptedException {
-        String document = store.send(new StoreRequest("GET", "/")).body();
+        String document = store.send(new S3StoreRequest("GET", "/")).body();
         try {
             return XmlResponseElement.parse(document)
                     .findAll("Name")
@@ -218,7 +218,7 @@ public final class MinioImport implements AutoCloseable {
                             + " still use MinIO, import it with --again --bucket " + bucket + ", which deletes objects"
                             + " that exist only in Anvil");
                 }
-            } catch (StoreRequestException e) {
+            } catch (S3StoreRequestException e) {
                 // For example, another tenant has a bucket with this name.
                 problems.add("bucket " + bucket + ": " + e.getMessage());
             }
@@ -247,8 +247,8 @@ public final class MinioImport implements AutoCloseable {
 
     private MinioIdentities identities() throws IOException, InterruptedException {
         try {
-            return MinioIdentities.read(minio.download(new StoreRequest("GET", "/minio/admin/v3/export-iam")));
-        } catch (StoreRequestException e) {
+            return MinioIdentities.read(minio.download(new S3StoreRequest("GET", "/minio/admin/v3/export-iam")));
+        } catch (S3StoreRequestException e) {
             throw new IOException(
                     minio + " is not MinIO, or " + rootUser + " is not its root user: " + e.getMessage(), e);
         }
@@ -264,7 +264,7 @@ public final class MinioImport implements AutoCloseable {
     private List<String> removedIdentities(MinioIdentities identities) throws IOException, InterruptedException {
         try {
             return new RemovedIdentityFinder(anvil::listIam, identities, rootUser).find();
-        } catch (StoreRequestException e) {
+        } catch (S3StoreRequestException e) {
             problems.add("users: those of Anvil could not be compared with those of MinIO: " + e.getMessage());
             return List.of();
         }
@@ -279,7 +279,7 @@ public final class MinioImport implements AutoCloseable {
             Collection<String> hiddenKeys)
             throws IOException, InterruptedException {
         ImportProgress progress = new ImportProgress(bucket, log);
-        VersionTransfer transfer = new VersionTransfer(from, to, bucket, objectLock, mode);
+        ObjectVersionTransfer transfer = new ObjectVersionTransfer(from, to, bucket, objectLock, mode);
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             new BucketVersionSynchronizer(
                             new VersionListing(from, bucket),

@@ -59,20 +59,20 @@ final class S3StoreClient implements AutoCloseable {
                 .build();
     }
 
-    Response<String> send(StoreRequest request) throws IOException, InterruptedException {
+    Response<String> send(S3StoreRequest request) throws IOException, InterruptedException {
         return send(request, "");
     }
 
     /** Sends a request that can be repeated, several times if the store is busy or cannot be reached. */
-    Response<String> send(StoreRequest request, String body) throws IOException, InterruptedException {
+    Response<String> send(S3StoreRequest request, String body) throws IOException, InterruptedException {
         return send(request, () -> signed(request, BodyPublishers.ofString(body), TIMEOUT));
     }
 
     /** Returns the items of all pages of a list of IAM. */
     List<XmlResponseElement> listIam(String action, String list, Map<String, String> parameters)
             throws IOException, InterruptedException {
-        StoreRequest request = new StoreRequest("POST", "/");
-        StoreRequest first = new StoreRequest("POST", "/", parameters, Map.of()).with("Action", action);
+        S3StoreRequest request = new S3StoreRequest("POST", "/");
+        S3StoreRequest first = new S3StoreRequest("POST", "/", parameters, Map.of()).with("Action", action);
         URI uri = request.at(endpoint);
         List<XmlResponseElement> items = new ArrayList<>();
         String marker = "";
@@ -95,7 +95,7 @@ final class S3StoreClient implements AutoCloseable {
         return items;
     }
 
-    private Response<String> send(StoreRequest request, Supplier<HttpRequest> signed)
+    private Response<String> send(S3StoreRequest request, Supplier<HttpRequest> signed)
             throws IOException, InterruptedException {
         Duration pause = FIRST_PAUSE;
         for (int attempt = 1; ; attempt++) {
@@ -106,8 +106,9 @@ final class S3StoreClient implements AutoCloseable {
                 }
                 return new Response<>(headers(response), new String(response.body(), StandardCharsets.UTF_8));
             } catch (IOException e) {
-                if (attempt == MAX_ATTEMPTS || (e instanceof StoreRequestException refused && !refused.isTemporary())) {
-                    throw e instanceof StoreRequestException
+                if (attempt == MAX_ATTEMPTS
+                        || (e instanceof S3StoreRequestException refused && !refused.isTemporary())) {
+                    throw e instanceof S3StoreRequestException
                             ? e
                             : new IOException(endpoint + " cannot be reached: " + e, e);
                 }
@@ -118,22 +119,22 @@ final class S3StoreClient implements AutoCloseable {
     }
 
     /** Returns a small binary document. */
-    byte[] download(StoreRequest request) throws IOException, InterruptedException {
+    byte[] download(S3StoreRequest request) throws IOException, InterruptedException {
         try (InputStream body = open(request).body()) {
             return body.readAllBytes();
         }
     }
 
     /** Returns the body of the response, or empty if the resource does not exist. */
-    Optional<String> find(StoreRequest request) throws IOException, InterruptedException {
+    Optional<String> find(S3StoreRequest request) throws IOException, InterruptedException {
         return findResponse(request).map(Response::body);
     }
 
     /** Returns the response, or empty if the resource does not exist. */
-    Optional<Response<String>> findResponse(StoreRequest request) throws IOException, InterruptedException {
+    Optional<Response<String>> findResponse(S3StoreRequest request) throws IOException, InterruptedException {
         try {
             return Optional.of(send(request));
-        } catch (StoreRequestException e) {
+        } catch (S3StoreRequestException e) {
             if (e.isNotFound()) {
                 return Optional.empty();
             }
@@ -142,7 +143,7 @@ final class S3StoreClient implements AutoCloseable {
     }
 
     /** Starts a download. The caller closes the body. */
-    Response<InputStream> open(StoreRequest request) throws IOException, InterruptedException {
+    Response<InputStream> open(S3StoreRequest request) throws IOException, InterruptedException {
         HttpResponse<InputStream> response =
                 http.send(signed(request, BodyPublishers.noBody(), TIMEOUT), BodyHandlers.ofInputStream());
         if (response.statusCode() >= FIRST_ERROR) {
@@ -153,7 +154,7 @@ final class S3StoreClient implements AutoCloseable {
         return new Response<>(headers(response), response.body());
     }
 
-    Response<String> upload(StoreRequest request, InputStream content, long length)
+    Response<String> upload(S3StoreRequest request, InputStream content, long length)
             throws IOException, InterruptedException {
         InputStream body = length == 0 ? new ByteArrayInputStream(new byte[0]) : content;
         HttpResponse<byte[]> response = http.send(
@@ -170,7 +171,7 @@ final class S3StoreClient implements AutoCloseable {
         return new Response<>(headers(response), new String(response.body(), StandardCharsets.UTF_8));
     }
 
-    private HttpRequest signed(StoreRequest request, BodyPublisher body, Duration timeout) {
+    private HttpRequest signed(S3StoreRequest request, BodyPublisher body, Duration timeout) {
         URI uri = request.at(endpoint);
         HttpRequest.Builder builder =
                 HttpRequest.newBuilder(uri).method(request.method(), body).timeout(timeout);
@@ -191,13 +192,13 @@ final class S3StoreClient implements AutoCloseable {
         return headers;
     }
 
-    private StoreRequestException failure(StoreRequest request, HttpResponse<?> response, byte[] body) {
+    private S3StoreRequestException failure(S3StoreRequest request, HttpResponse<?> response, byte[] body) {
         int status = response.statusCode();
         Map<String, String> headers = headers(response);
         XmlResponseElement error = errorOf(body);
         String message =
                 error.text("Message").isEmpty() ? new String(body, StandardCharsets.UTF_8) : error.text("Message");
-        return new StoreRequestException(
+        return new S3StoreRequestException(
                 status,
                 "true".equals(headers.get("x-amz-delete-marker"))
                         ? headers.getOrDefault("x-amz-version-id", "null")

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads all versions in a bucket, key by key. Keeps one page in memory. */
 final class VersionListing {
     private final S3StoreClient store;
-    private final StoreRequest request;
+    private final S3StoreRequest request;
     /** An extension of MinIO, with which listings include tags and object lock. */
     private boolean withMetadata = true;
 
@@ -24,10 +24,10 @@ final class VersionListing {
     private boolean more = true;
 
     VersionListing(S3StoreClient store, String bucket) {
-        this(store, StoreRequest.of("GET", bucket));
+        this(store, S3StoreRequest.of("GET", bucket));
     }
 
-    private VersionListing(S3StoreClient store, StoreRequest request) {
+    private VersionListing(S3StoreClient store, S3StoreRequest request) {
         this.store = store;
         this.request = request.with("versions", "").with("encoding-type", "url");
     }
@@ -36,7 +36,7 @@ final class VersionListing {
     static List<ListedVersion> of(S3StoreClient store, String bucket, String key)
             throws IOException, InterruptedException {
         VersionListing listing =
-                new VersionListing(store, StoreRequest.of("GET", bucket).with("prefix", key));
+                new VersionListing(store, S3StoreRequest.of("GET", bucket).with("prefix", key));
         List<ListedVersion> versions = listing.next();
         return versions.isEmpty() || !versions.getFirst().key().equals(key) ? List.of() : versions;
     }
@@ -58,7 +58,7 @@ final class VersionListing {
     }
 
     private void fetch() throws IOException, InterruptedException {
-        StoreRequest next = withMetadata ? request.with("metadata", "true") : request;
+        S3StoreRequest next = withMetadata ? request.with("metadata", "true") : request;
         if (!keyMarker.isEmpty()) {
             next = next.with("key-marker", keyMarker);
         }
@@ -104,12 +104,12 @@ final class VersionListing {
     }
 
     /** Returns null if the listing has no metadata. */
-    private static @Nullable VersionSettings settings(XmlResponseElement entry) {
+    private static @Nullable MutableVersionAttributes settings(XmlResponseElement entry) {
         if (entry.findAll("UserMetadata").findAny().isEmpty()) {
             return null;
         }
         Map<String, String> metadata = new HashMap<>();
         entry.members("UserMetadata").forEach(item -> metadata.put(item.name().toLowerCase(Locale.ROOT), item.text()));
-        return VersionSettings.of(metadata, VersionSettings.parseTags(entry.text("UserTags")));
+        return MutableVersionAttributes.of(metadata, MutableVersionAttributes.parseTags(entry.text("UserTags")));
     }
 }

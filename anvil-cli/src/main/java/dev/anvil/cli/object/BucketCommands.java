@@ -9,8 +9,8 @@ import dev.anvil.cli.history.MergeCommand;
 import dev.anvil.cli.history.RestoreCommand;
 import dev.anvil.cli.history.SnapshotCommands;
 import dev.anvil.cli.history.UndeleteBucketCommand;
-import dev.anvil.cli.output.Output;
-import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.cli.output.TextStyle;
 import dev.anvil.client.BucketEntry;
@@ -60,7 +60,7 @@ public final class BucketCommands {
             mixinStandardHelpOptions = true)
     int create(
             @Mixin ConnectionOptions connection,
-            @Mixin Output output,
+            @Mixin CommandOutputMixin output,
             @Parameters(
                             paramLabel = "BUCKET",
                             description = "The name of the new bucket.",
@@ -86,7 +86,7 @@ public final class BucketCommands {
             mixinStandardHelpOptions = true)
     public static int list(
             @Mixin ConnectionOptions connection,
-            @Mixin Output output,
+            @Mixin CommandOutputMixin output,
             @Parameters(
                             paramLabel = "PREFIX",
                             arity = "0..1",
@@ -100,7 +100,9 @@ public final class BucketCommands {
         output.show(buckets, () -> {
             Table table = new Table("NAME", "REGION", "CREATED");
             buckets.forEach(bucket -> table.row(
-                    TextStyle.FOLDER.cell(bucket.name()), bucket.region(), PlainText.localTime(bucket.created())));
+                    TextStyle.FOLDER.cell(bucket.name()),
+                    bucket.region(),
+                    HumanReadableText.localTime(bucket.created())));
             return buckets.isEmpty() ? "no buckets; create one with `anvil bucket create NAME`" : table.render();
         });
         return 0;
@@ -113,7 +115,7 @@ public final class BucketCommands {
             mixinStandardHelpOptions = true)
     int remove(
             @Mixin ConnectionOptions connection,
-            @Mixin Output output,
+            @Mixin CommandOutputMixin output,
             @Parameters(
                             paramLabel = "BUCKET",
                             description = "The bucket to delete.",
@@ -132,7 +134,7 @@ public final class BucketCommands {
             mixinStandardHelpOptions = true)
     int setPublic(
             @Mixin ConnectionOptions connection,
-            @Mixin Output output,
+            @Mixin CommandOutputMixin output,
             @Parameters(
                             paramLabel = "BUCKET",
                             description = "The name of the bucket.",

@@ -1,6 +1,6 @@
 package dev.anvil.cli.object;
 
-import dev.anvil.cli.output.Output;
+import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.ProgressBar;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ final class BulkTransferOptions {
         return dryRun;
     }
 
-    FolderTransfer.Settings settings(int parallel, Output output, ProgressBar progress) {
+    FolderTransfer.Settings settings(int parallel, CommandOutputMixin output, ProgressBar progress) {
         return new FolderTransfer.Settings(
                 parallel,
                 dryRun,

@@ -2,7 +2,7 @@ package dev.anvil.cli.object;
 
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.cli.output.HumanReadableBytes;
-import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.ProgressBar;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.RefusalReasonTrailer;
@@ -64,10 +64,11 @@ final class FolderTransfer implements AutoCloseable {
         String text(String verb) {
             List<String> parts = new ArrayList<>();
             if (copied > 0) {
-                parts.add(PlainText.count(copied, "object") + " " + verb + " (" + new HumanReadableBytes(bytes) + ")");
+                parts.add(HumanReadableText.count(copied, "object") + " " + verb + " (" + new HumanReadableBytes(bytes)
+                        + ")");
             }
             if (deleted > 0) {
-                parts.add(PlainText.count(deleted, "object") + " removed");
+                parts.add(HumanReadableText.count(deleted, "object") + " removed");
             }
             if (unchanged > 0) {
                 parts.add(unchanged + " unchanged");
@@ -111,7 +112,7 @@ final class FolderTransfer implements AutoCloseable {
      * Deletions begin when all copies have succeeded, with new listings of both folders. So an entry that was renamed
      * is never missing in the target, and neither is one whose folder could not be read.
      */
-    void sync(TransferFolder source, TransferFolder target, ContentComparison comparison, boolean delete)
+    void sync(TransferFolder source, TransferFolder target, SyncSkipCheck comparison, boolean delete)
             throws IOException, InterruptedException {
         requireSeparate(source, target);
         join(source, target, source, (entry, other) -> {
@@ -171,7 +172,7 @@ final class FolderTransfer implements AutoCloseable {
         throw new ClientFailure(source + " has only empty folders, so nothing is deleted");
     }
 
-    private static boolean isSame(ContentComparison comparison, TransferItem source, TransferItem target) {
+    private static boolean isSame(SyncSkipCheck comparison, TransferItem source, TransferItem target) {
         try {
             return comparison.isSame(source, target);
         } catch (IOException _) {
@@ -270,7 +271,7 @@ final class FolderTransfer implements AutoCloseable {
                 || FATAL.contains(Status.fromThrowable(cause).getCode())
                 || (cause instanceof StatusRuntimeException refused
                         && RefusalReasonTrailer.reasonOf(refused).equals("NO_SUCH_BUCKET"))) {
-            fatal.compareAndSet(null, new ClientFailure(PlainText.escaped(message), cause));
+            fatal.compareAndSet(null, new ClientFailure(HumanReadableText.escaped(message), cause));
         } else {
             settings.failures().accept(message);
         }

@@ -11,14 +11,14 @@ import picocli.CommandLine.Command;
         description = "All commands for objects, also head, undelete and purge.",
         mixinStandardHelpOptions = true,
         subcommands = {
-            PutObject.class,
-            GetObject.class,
+            PutObjectCommand.class,
+            GetObjectCommand.class,
             CopyCommand.class,
             MoveCommand.class,
             SyncCommand.class,
             ShareCommand.class,
-            ListObjects.class,
-            HeadObject.class,
+            ListObjectsCommand.class,
+            HeadObjectCommand.class,
             RemoveObjectsCommand.class,
             UndeleteObjectsCommand.class,
             PurgeObjectCommand.class

@@ -1,7 +1,7 @@
 package dev.anvil.cli.object;
 
 import dev.anvil.cli.output.ErrorMessageFormatter;
-import dev.anvil.cli.output.ShellWord;
+import dev.anvil.cli.output.ShellArgumentQuoter;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectEntryPage;
 import dev.anvil.client.ObjectServiceClient;
@@ -33,7 +33,7 @@ record ObjectFinder(ObjectServiceClient objects) {
     ClientFailure missing(TransferLocation.Remote location, String versionId) {
         if (!versionId.isEmpty()) {
             return new ClientFailure(location + " has no version " + versionId + ": `anvil ls --versions "
-                    + ShellWord.of(location.toString()) + "` lists them");
+                    + ShellArgumentQuoter.of(location.toString()) + "` lists them");
         }
         return hasContent(location.asFolder()) ? isFolder(location) : new ClientFailure(location + " does not exist");
     }

@@ -145,7 +145,7 @@ final class ObjectTransfer {
     private String uploadInParts(TransferItem.LocalFile file, TransferLocation.Remote target, String type)
             throws IOException, InterruptedException {
         file.requireUnchanged();
-        UploadPlan plan = new UploadPlan(file.size(), settings.partBytes());
+        UploadPartSizes plan = new UploadPartSizes(file.size(), settings.partBytes());
         ResumableUploadIdStore resumableUploads = new ResumableUploadIdStore(System.getenv());
         Path entry = resumableUploads.entry(server, target, file.path(), plan);
         ParallelUpload upload =

@@ -34,7 +34,7 @@ final class ParallelUpload {
     private final ObjectServiceClient objects;
     private final TransferLocation.Remote target;
     private final TransferItem.LocalFile source;
-    private final UploadPlan plan;
+    private final UploadPartSizes plan;
     private final int parallelism;
     private final Semaphore streams;
     private final ProgressBar progress;
@@ -43,7 +43,7 @@ final class ParallelUpload {
             ObjectServiceClient objects,
             TransferLocation.Remote target,
             TransferItem.LocalFile source,
-            UploadPlan plan,
+            UploadPartSizes plan,
             int parallelism,
             Semaphore streams,
             ProgressBar progress) {

@@ -2,8 +2,8 @@ package dev.anvil.cli.object;
 
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.connection.ConnectionOptions;
-import dev.anvil.cli.output.Output;
-import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.ProgressBar;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
@@ -56,7 +56,7 @@ public final class RemoveObjectsCommand implements Callable<Integer> {
     private final ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin
-    private final Output output = new Output();
+    private final CommandOutputMixin output = new CommandOutputMixin();
 
     private long removed;
     private long failed;
@@ -72,7 +72,7 @@ public final class RemoveObjectsCommand implements Callable<Integer> {
                 GatewayConnection server = connection.open()) {
             FolderTransfer.Settings settings = folders.settings(PARALLEL, output, progress);
             ObjectTransfer objects = new ObjectTransfer(
-                    server, new ObjectTransfer.Settings(null, UploadPlan.MIN_PART_BYTES, 1), progress);
+                    server, new ObjectTransfer.Settings(null, UploadPartSizes.MIN_PART_BYTES, 1), progress);
             try (FolderTransfer transfer = new FolderTransfer(objects, settings, progress)) {
                 for (ObjectReference reference : targets) {
                     TransferLocation.Remote target = TransferLocation.Remote.of(reference);
@@ -90,7 +90,7 @@ public final class RemoveObjectsCommand implements Callable<Integer> {
         output.show(
                 new Removal(removed, failed, folders.isDryRun()),
                 () -> (folders.isDryRun() ? "dry run: " : "")
-                        + PlainText.count(removed, version.id().isEmpty() ? "object" : "version") + " removed");
+                        + HumanReadableText.count(removed, version.id().isEmpty() ? "object" : "version") + " removed");
         return failed == 0 ? 0 : 1;
     }
 

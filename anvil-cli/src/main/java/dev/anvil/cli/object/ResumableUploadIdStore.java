@@ -29,7 +29,7 @@ final class ResumableUploadIdStore {
     }
 
     /** Returns the entry for the upload of a file to a target. */
-    Path entry(String server, TransferLocation.Remote target, Path source, UploadPlan plan) throws IOException {
+    Path entry(String server, TransferLocation.Remote target, Path source, UploadPartSizes plan) throws IOException {
         // Another content can have the same size and time of modification, but not the same time of its status.
         Object changed = Files.getAttribute(source, "unix:ctime");
         FileTime modified = Files.getLastModifiedTime(source);

@@ -1,10 +1,10 @@
 package dev.anvil.cli.object;
 
-import dev.anvil.cli.argument.DurationArgument;
+import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.connection.ConnectionOptions;
-import dev.anvil.cli.output.Output;
-import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.ObjectEntry;
@@ -47,7 +47,7 @@ public final class ShareCommand implements Callable<Integer> {
             names = "--expires",
             paramLabel = "DURATION",
             defaultValue = "24h",
-            converter = DurationArgument.class,
+            converter = DurationConverter.class,
             description = "How long the link is valid, at most 7d (default: ${DEFAULT-VALUE}).")
     private Duration validity = Duration.ZERO;
 
@@ -64,7 +64,7 @@ public final class ShareCommand implements Callable<Integer> {
     private final ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin
-    private final Output output = new Output();
+    private final CommandOutputMixin output = new CommandOutputMixin();
 
     private record Link(String url, Instant expires) {}
 
@@ -98,7 +98,7 @@ public final class ShareCommand implements Callable<Integer> {
                                 now),
                 now.plus(validity));
         output.show(link, link::url);
-        output.remark("valid until " + PlainText.localTime(link.expires())
+        output.remark("valid until " + HumanReadableText.localTime(link.expires())
                 + (LOOPBACK.contains(endpoint.getHost())
                         ? ", and only on this machine; --url sets another address"
                         : ""));

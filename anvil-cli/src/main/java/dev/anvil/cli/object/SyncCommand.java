@@ -32,8 +32,8 @@ public final class SyncCommand extends TransferCommand {
                     "Skip files that are older than their objects of the same size. Faster, but misses a rollback.")
     private boolean trustTimes;
 
-    ContentComparison comparison() {
-        return new ContentComparison(!checksum, trustTimes && !checksum, transfers.partBytes());
+    SyncSkipCheck comparison() {
+        return new SyncSkipCheck(!checksum, trustTimes && !checksum, transfers.partBytes());
     }
 
     @Override

@@ -1,12 +1,12 @@
 package dev.anvil.cli.object;
 
-import dev.anvil.cli.argument.SizeLimitArgument;
+import dev.anvil.cli.argument.SizeLimitConverter;
 import dev.anvil.cli.connection.ConnectionOptions;
+import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.HumanReadableBytes;
-import dev.anvil.cli.output.Output;
-import dev.anvil.cli.output.PlainText;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.ProgressBar;
-import dev.anvil.cli.output.ShellWord;
+import dev.anvil.cli.output.ShellArgumentQuoter;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import io.grpc.StatusRuntimeException;
@@ -26,7 +26,7 @@ final class TransferMixin {
     private final ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin
-    private final Output output = new Output();
+    private final CommandOutputMixin output = new CommandOutputMixin();
 
     @Option(
             names = "--content-type",
@@ -38,7 +38,7 @@ final class TransferMixin {
             names = "--part-size",
             paramLabel = "SIZE",
             defaultValue = "16MiB",
-            converter = SizeLimitArgument.class,
+            converter = SizeLimitConverter.class,
             description =
                     "The size of a part; files of at least two parts are uploaded in parts (default: ${DEFAULT-VALUE}).")
     private OptionalLong partBytes = OptionalLong.empty();
@@ -58,7 +58,7 @@ final class TransferMixin {
     }
 
     long partBytes() {
-        return Math.max(UploadPlan.MIN_PART_BYTES, partBytes.orElse(Long.MAX_VALUE / 4));
+        return Math.max(UploadPartSizes.MIN_PART_BYTES, partBytes.orElse(Long.MAX_VALUE / 4));
     }
 
     private ObjectTransfer.Settings settings() {
@@ -100,7 +100,7 @@ final class TransferMixin {
                     item instanceof TransferItem.StandardInput ? "" : " (" + new HumanReadableBytes(item.size()) + ")";
             output.show(
                     new Copied(source.toString(), to.toString(), item.size(), etag, dryRun),
-                    () -> PlainText.escaped(
+                    () -> HumanReadableText.escaped(
                             (dryRun ? "dry run: " : "") + source + (move ? " moved to " : " copied to ") + to + size));
         }
         return 0;
@@ -161,7 +161,7 @@ final class TransferMixin {
         if (!(source instanceof TransferLocation.Remote || target instanceof TransferLocation.Remote)) {
             boolean upload = !(source instanceof TransferLocation.Local local) || Files.exists(local.path());
             throw new ClientFailure("both " + source + " and " + target + " are on this machine. For a bucket write "
-                    + ShellWord.of(TransferLocation.SCHEME + (upload ? target : source)));
+                    + ShellArgumentQuoter.of(TransferLocation.SCHEME + (upload ? target : source)));
         }
     }
 }

@@ -34,7 +34,7 @@ public final class ProgressBar implements LongConsumer, AutoCloseable {
     private record Sample(long nanos, long bytes, long items) {}
 
     ProgressBar(String label) {
-        this.label = PlainText.escaped(label);
+        this.label = HumanReadableText.escaped(label);
     }
 
     /** Shows the bar at once. Prints nothing if standard error is not a terminal. */
@@ -113,7 +113,7 @@ public final class ProgressBar implements LongConsumer, AutoCloseable {
         long recent = transferred - oldest.bytes() + (items - oldest.items()) * BYTES_PER_ITEM;
         if (totalKnown && recent > 0) {
             long left = (long) Math.ceil((total - done) * seconds / recent);
-            text.append(PlainText.about(Duration.ofSeconds(left))).append(" left  ");
+            text.append(HumanReadableText.about(Duration.ofSeconds(left))).append(" left  ");
         }
         return text.append(label).toString();
     }

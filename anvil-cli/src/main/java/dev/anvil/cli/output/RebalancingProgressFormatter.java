@@ -31,7 +31,8 @@ public final class RebalancingProgressFormatter {
         if (rebalancing.started().isEmpty()) {
             return "idle";
         }
-        return "idle; the last pass began " + PlainText.ago(Instant.parse(rebalancing.started())) + " and moved "
+        return "idle; the last pass began " + HumanReadableText.ago(Instant.parse(rebalancing.started()))
+                + " and moved "
                 + (rebalancing.movedBytes() == 0 ? "nothing" : new HumanReadableBytes(rebalancing.movedBytes()));
     }
 
@@ -39,6 +40,6 @@ public final class RebalancingProgressFormatter {
         if (remaining.isZero()) {
             return "";
         }
-        return ", done in about " + PlainText.about(remaining);
+        return ", done in about " + HumanReadableText.about(remaining);
     }
 }

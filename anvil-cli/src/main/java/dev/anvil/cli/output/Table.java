@@ -33,7 +33,7 @@ public final class Table {
                     !lines.isEmpty() && cells.size() < lines.getFirst().size();
             TextStyle.Cell cell =
                     cell(hasHeading ? lines.getFirst().get(cells.size()).text() : "", value, style);
-            cells.add(cell.style().cell(PlainText.escaped(cell.text())));
+            cells.add(cell.style().cell(HumanReadableText.escaped(cell.text())));
         }
         lines.add(cells);
     }
@@ -44,7 +44,7 @@ public final class Table {
             return styled;
         }
         if (value instanceof Instant time && heading.equals("SINCE")) {
-            return style.cell(PlainText.ago(time));
+            return style.cell(HumanReadableText.ago(time));
         }
         if (heading.equals("STATE")) {
             return TextStyle.ofState(text).cell(text);

@@ -26,25 +26,25 @@ class ArgumentsTest {
         "7B,7"
     })
     void sizesMayHaveDecimalAndBinaryUnits(String text, long bytes) {
-        assertThat(new SizeLimitArgument().convert(text)).hasValue(bytes);
+        assertThat(new SizeLimitConverter().convert(text)).hasValue(bytes);
     }
 
     @Test
     void noneMeansUnlimited() {
-        assertThat(new SizeLimitArgument().convert("none")).isEqualTo(OptionalLong.empty());
+        assertThat(new SizeLimitConverter().convert("none")).isEqualTo(OptionalLong.empty());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "ten", "-1", "1.5G", "999999999999999P", "5XB"})
     void invalidSizeIsRefused(String text) {
-        assertThatThrownBy(() -> new SizeLimitArgument().convert(text)).isInstanceOf(TypeConversionException.class);
+        assertThatThrownBy(() -> new SizeLimitConverter().convert(text)).isInstanceOf(TypeConversionException.class);
     }
 
     @Test
     void durationNeedsAUnit() {
-        assertThat(new DurationArgument().convert("90s")).isEqualTo(Duration.ofSeconds(90));
-        assertThat(new DurationArgument().convert("7d")).isEqualTo(Duration.ofDays(7));
-        assertThatThrownBy(() -> new DurationArgument().convert("soon")).hasMessageContaining("24h");
+        assertThat(new DurationConverter().convert("90s")).isEqualTo(Duration.ofSeconds(90));
+        assertThat(new DurationConverter().convert("7d")).isEqualTo(Duration.ofDays(7));
+        assertThatThrownBy(() -> new DurationConverter().convert("soon")).hasMessageContaining("24h");
     }
 
     @Test

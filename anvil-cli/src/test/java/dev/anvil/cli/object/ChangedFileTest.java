@@ -50,7 +50,7 @@ class ChangedFileTest {
                         "server",
                         new TransferLocation.Remote("b", "k"),
                         file,
-                        new UploadPlan(3, UploadPlan.MIN_PART_BYTES));
+                        new UploadPartSizes(3, UploadPartSizes.MIN_PART_BYTES));
     }
 
     /** Repeats the write until the clock of the file system has advanced. */

@@ -20,7 +20,7 @@ class ObjectTransferTest {
         try (GatewayConnection unused = new GatewayConnection("127.0.0.1", 1, false, "id", "secret");
                 ProgressBar progress = ProgressBar.start("")) {
             ObjectTransfer transfer = new ObjectTransfer(
-                    unused, new ObjectTransfer.Settings(null, UploadPlan.MIN_PART_BYTES, 1), progress);
+                    unused, new ObjectTransfer.Settings(null, UploadPartSizes.MIN_PART_BYTES, 1), progress);
             assertThatIOException()
                     .isThrownBy(() -> transfer.move(listed, new TransferLocation.Remote("photos", "a")))
                     .withMessageContaining("has changed");

@@ -12,7 +12,7 @@ class TerminalOutputTest {
 
     @Test
     void keysCannotReverseTheDirectionOfALine() {
-        assertThat(PlainText.escaped("a\u202etxt.exe\u2066\u009b\u00e4"))
+        assertThat(HumanReadableText.escaped("a\u202etxt.exe\u2066\u009b\u00e4"))
                 .isEqualTo("a\\u202etxt.exe\\u2066\\x9b\u00e4");
     }
 

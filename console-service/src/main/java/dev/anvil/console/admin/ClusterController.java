@@ -9,7 +9,7 @@ import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.Rebalancing;
 import dev.anvil.client.TaskCounts;
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -131,7 +131,7 @@ final class ClusterController {
     @PostMapping("/admin/cluster/rebalancing")
     String pauseRebalancing(@RequestParam boolean paused, ConsoleSession session, HttpServletResponse response) {
         Rebalancing _ = client.administration(session).pauseRebalancing(paused);
-        Notice.success(response, paused ? "Rebalancing was paused" : "Rebalancing was resumed");
+        FlashMessage.success(response, paused ? "Rebalancing was paused" : "Rebalancing was resumed");
         return "redirect:/admin/cluster";
     }
 
@@ -172,7 +172,7 @@ final class ClusterController {
                         HttpStatus.BAD_REQUEST, "Unknown state '" + state + "'", "Use the buttons of the page.");
         };
         ClusterInfo _ = client.administration(session).setNodeState(node, state, acceptLoss);
-        Notice.success(response, done);
+        FlashMessage.success(response, done);
         return "redirect:/admin/cluster";
     }
 }

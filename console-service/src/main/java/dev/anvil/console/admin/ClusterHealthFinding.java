@@ -7,7 +7,7 @@ import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.SweepState;
 import dev.anvil.client.TaskCounts;
-import dev.anvil.console.page.TemplateFormat;
+import dev.anvil.console.page.TemplateValueFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Set;
  * @param href the page with the details
  */
 public record ClusterHealthFinding(Level level, String title, String explanation, String href) {
-    private static final TemplateFormat FORMAT = new TemplateFormat();
+    private static final TemplateValueFormatter FORMAT = new TemplateValueFormatter();
     private static final Set<String> UNREACHABLE_STATES = Set.of("suspect", "down", "lost");
     private static final double MANY_ERRORS = 0.01;
     private static final int MAX_SHOWN = 8;
@@ -37,7 +37,7 @@ public record ClusterHealthFinding(Level level, String title, String explanation
      * @param recent the traffic of the last minutes
      */
     static List<ClusterHealthFinding> of(
-            ClusterInfo cluster, TaskCounts tasks, SweepState sweep, HomeController.RecentTraffic recent) {
+            ClusterInfo cluster, TaskCounts tasks, SweepState sweep, AdminDashboardController.RecentTraffic recent) {
         List<ClusterHealthFinding> findings = new ArrayList<>();
         List<NodeInfo> nodes = cluster.nodes();
         String risk = FailureTolerance.of(nodes)

@@ -6,7 +6,7 @@ import dev.anvil.client.QuotaUpdate;
 import dev.anvil.client.SizeLimitParser;
 import dev.anvil.client.TenantInfo;
 import dev.anvil.console.bucket.SettingsOverview;
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -49,7 +49,7 @@ final class QuotaController {
             HttpServletResponse response) {
         BucketDetail _ =
                 client.administration(session).updateBucket(bucket, new QuotaUpdate(limit(size), limit(objects)));
-        Notice.success(response, "Changed the quota");
+        FlashMessage.success(response, "Changed the quota");
         return "redirect:/buckets/{bucket}/settings/quota";
     }
 
@@ -62,7 +62,7 @@ final class QuotaController {
             HttpServletResponse response) {
         TenantInfo _ = client.administration(session)
                 .updateTenant(tenant, null, null, new QuotaUpdate(limit(size), limit(objects)));
-        Notice.success(response, "Changed the quota");
+        FlashMessage.success(response, "Changed the quota");
         return "redirect:/access/tenants";
     }
 

@@ -2,7 +2,7 @@ package dev.anvil.console.admin;
 
 import dev.anvil.client.ReplicationInfo;
 import dev.anvil.console.bucket.SettingsOverview;
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -57,7 +57,7 @@ final class ReplicationsController {
         ReplicationInfo created = client.administration(session)
                 .putReplication(
                         bucket.strip(), address(to.strip()), region.strip(), accessKey.strip(), secretKey, false);
-        Notice.success(response, "Bucket " + created.bucket() + " is replicated to " + created.target());
+        FlashMessage.success(response, "Bucket " + created.bucket() + " is replicated to " + created.target());
         return page(created.bucket(), inSettings);
     }
 
@@ -81,7 +81,7 @@ final class ReplicationsController {
             ConsoleSession session,
             HttpServletResponse response) {
         client.administration(session).deleteReplication(bucket);
-        Notice.success(response, "Bucket " + bucket + " is no longer replicated");
+        FlashMessage.success(response, "Bucket " + bucket + " is no longer replicated");
         return page(bucket, inSettings);
     }
 }

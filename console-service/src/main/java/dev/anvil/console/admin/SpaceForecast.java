@@ -1,13 +1,13 @@
 package dev.anvil.console.admin;
 
 import dev.anvil.client.TrafficStatistics;
-import dev.anvil.console.page.TemplateFormat;
+import dev.anvil.console.page.TemplateValueFormatter;
 import java.time.Duration;
 import java.util.List;
 
 /** When the drives will be full. The catalogue keeps the samples of one hour, so the text names this basis. */
 final class SpaceForecast {
-    private static final TemplateFormat FORMAT = new TemplateFormat();
+    private static final TemplateValueFormatter FORMAT = new TemplateValueFormatter();
     private static final Duration MIN_SPAN = Duration.ofMinutes(10);
     private static final Duration HORIZON = Duration.ofDays(365);
 

@@ -2,7 +2,7 @@ package dev.anvil.console.admin;
 
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.TaskInfo;
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -65,10 +65,10 @@ final class TasksController {
         AdminServiceClient server = client.administration(session);
         if (action.equals("cancel")) {
             TaskInfo _ = server.cancelTask(task);
-            Notice.success(response, "Deleted task " + task);
+            FlashMessage.success(response, "Deleted task " + task);
         } else {
             TaskInfo _ = server.retryTask(task);
-            Notice.success(response, "Task " + task + " runs again");
+            FlashMessage.success(response, "Task " + task + " runs again");
         }
         return "redirect:/admin/tasks";
     }
@@ -82,14 +82,14 @@ final class TasksController {
         for (TaskInfo task : failed) {
             TaskInfo _ = server.retryTask(task.taskId());
         }
-        Notice.success(response, failed.size() == 1 ? "1 task runs again" : failed.size() + " tasks run again");
+        FlashMessage.success(response, failed.size() == 1 ? "1 task runs again" : failed.size() + " tasks run again");
         return "redirect:/admin/tasks";
     }
 
     @PostMapping("/admin/tasks/sweep")
     String resumeSweep(ConsoleSession session, HttpServletResponse response) {
         var _ = client.administration(session).resumeSweep();
-        Notice.success(response, "Deletion of shards was resumed");
+        FlashMessage.success(response, "Deletion of shards was resumed");
         return "redirect:/admin/tasks";
     }
 }

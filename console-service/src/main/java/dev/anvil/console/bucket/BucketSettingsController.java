@@ -1,6 +1,6 @@
 package dev.anvil.console.bucket;
 
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.GatewaySettings;
 import dev.anvil.console.peer.S3ClientFactory;
@@ -83,7 +83,7 @@ final class BucketSettingsController {
         } else {
             setting.write(client, bucket, document);
         }
-        Notice.success(response, "Saved");
+        FlashMessage.success(response, "Saved");
         return "redirect:/buckets/{bucket}/settings/{name}";
     }
 
@@ -95,7 +95,7 @@ final class BucketSettingsController {
             ConsoleSession session,
             HttpServletResponse response) {
         api.buckets(session).setPublic(bucket, open);
-        Notice.success(response, open ? "Anyone can list and read the files now" : "The bucket is private");
+        FlashMessage.success(response, open ? "Anyone can list and read the files now" : "The bucket is private");
         return "redirect:/buckets/{bucket}/settings/public-access";
     }
 }

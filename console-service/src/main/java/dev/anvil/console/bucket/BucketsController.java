@@ -5,7 +5,7 @@ import dev.anvil.client.BucketServiceClient;
 import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.client.history.BucketHistory;
 import dev.anvil.client.history.DeletedBucketInfo;
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.S3ClientFactory;
@@ -109,7 +109,7 @@ final class BucketsController {
             client.putBucketVersioning(request -> request.bucket(bucket)
                     .versioningConfiguration(settings -> settings.status(BucketVersioningStatus.ENABLED)));
         }
-        Notice.success(response, "Created the bucket " + bucket);
+        FlashMessage.success(response, "Created the bucket " + bucket);
         return "redirect:/buckets/" + bucket;
     }
 
@@ -128,7 +128,7 @@ final class BucketsController {
     @PostMapping("/buckets/{bucket}/remove")
     String remove(@PathVariable String bucket, ConsoleSession session, HttpServletResponse response) {
         s3.as(session).deleteBucket(request -> request.bucket(bucket));
-        Notice.success(response, "Deleted the bucket " + bucket);
+        FlashMessage.success(response, "Deleted the bucket " + bucket);
         return "redirect:/buckets";
     }
 }

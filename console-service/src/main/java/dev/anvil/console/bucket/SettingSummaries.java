@@ -1,6 +1,6 @@
 package dev.anvil.console.bucket;
 
-import dev.anvil.console.page.TemplateFormat;
+import dev.anvil.console.page.TemplateValueFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,7 +12,7 @@ final class SettingSummaries {
 
     static final String OFF = "Off";
 
-    private static final TemplateFormat FORMAT = new TemplateFormat();
+    private static final TemplateValueFormatter FORMAT = new TemplateValueFormatter();
 
     private SettingSummaries() {}
 

@@ -5,7 +5,7 @@ import static dev.anvil.console.bucket.SettingSummaries.OFF;
 import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.client.ReplicationInfo;
 import dev.anvil.client.history.BucketHistory;
-import dev.anvil.console.page.TemplateFormat;
+import dev.anvil.console.page.TemplateValueFormatter;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -24,7 +24,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 @Component
 public final class SettingsOverview {
 
-    private static final TemplateFormat FORMAT = new TemplateFormat();
+    private static final TemplateValueFormatter FORMAT = new TemplateValueFormatter();
 
     private final S3ClientFactory s3;
     private final SignedInGatewayClient api;

@@ -9,7 +9,7 @@ import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.BucketHistory;
 import dev.anvil.client.history.CreatedBranch;
 import dev.anvil.client.history.HistoryServiceClient;
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -80,7 +80,7 @@ final class BranchesController {
             model.addAttribute("created", created);
             return "history/branch-key";
         }
-        Notice.success(response, "Created the branch " + created.branch().name());
+        FlashMessage.success(response, "Created the branch " + created.branch().name());
         return "redirect:/buckets/" + created.branch().name();
     }
 
@@ -98,7 +98,8 @@ final class BranchesController {
         HistoryServiceClient history = api.history(session);
         Branch branch = branch(history, bucket);
         model.addAttribute("branch", branch);
-        model.addAttribute("summary", TimeLimitedChangeRunner.preview(history.merge(branch, false), MAX_LISTED));
+        model.addAttribute(
+                "summary", TimeLimitedRestoreAndMergeRunner.preview(history.merge(branch, false), MAX_LISTED));
         BucketUsageAndPermissions own = api.buckets(session).describe(bucket, "");
         BucketUsageAndPermissions base = api.buckets(session).describe(branch.baseBucket(), "");
         model.addAttribute("mayDelete", own.allows("bucket:branch") && own.allows("bucket:delete"));
@@ -115,17 +116,17 @@ final class BranchesController {
 
     @PostMapping("/buckets/{bucket}/merge")
     @ResponseBody
-    ChangeOutcome merge(@PathVariable String bucket, @RequestBody MergeOptions options, ConsoleSession session) {
+    RestoreOrMergeResult merge(@PathVariable String bucket, @RequestBody MergeOptions options, ConsoleSession session) {
         HistoryServiceClient history = api.history(session);
         Branch branch = branch(history, bucket);
-        BucketChangeInfo merged = TimeLimitedChangeRunner.run(history.merge(branch, options.overwrite()));
+        BucketChangeInfo merged = TimeLimitedRestoreAndMergeRunner.run(history.merge(branch, options.overwrite()));
         if (merged.state() == BucketChangeInfo.State.CONFLICT) {
             throw new ProblemException(
                     HttpStatus.CONFLICT,
                     "Nothing was merged",
                     "Some of the files were also changed in " + branch.baseBucket() + ". Reload the page to see them.");
         }
-        return ChangeOutcome.of(List.of(merged), List.of());
+        return RestoreOrMergeResult.of(List.of(merged), List.of());
     }
 
     @PostMapping("/buckets/{bucket}/delete-branch")
@@ -133,7 +134,7 @@ final class BranchesController {
         HistoryServiceClient history = api.history(session);
         Branch branch = branch(history, bucket);
         history.deleteBranch(bucket);
-        Notice.success(response, "Deleted the branch " + bucket);
+        FlashMessage.success(response, "Deleted the branch " + bucket);
         return "redirect:/buckets/" + branch.baseBucket() + "/branches";
     }
 

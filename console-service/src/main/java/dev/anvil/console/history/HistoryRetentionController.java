@@ -3,7 +3,7 @@ package dev.anvil.console.history;
 import dev.anvil.client.history.BucketHistory;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.console.bucket.SettingsOverview;
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletResponse;
@@ -60,7 +60,7 @@ final class HistoryRetentionController {
         var _ = seconds == null
                 ? history.useDefaultRetention(bucket)
                 : history.setRetention(bucket, Duration.ofSeconds(seconds));
-        Notice.success(response, "Saved");
+        FlashMessage.success(response, "Saved");
         return "redirect:/buckets/{bucket}/settings/history";
     }
 }

@@ -6,7 +6,7 @@ import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PendingBucketChange;
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.PointInTime;
@@ -68,7 +68,8 @@ final class RestoreController {
         model.addAttribute("at", at);
         model.addAttribute("undoable", history.describe(bucket).isOn());
         model.addAttribute(
-                "summary", TimeLimitedChangeRunner.preview(history.restore(objects, at.toString()), MAX_LISTED));
+                "summary",
+                TimeLimitedRestoreAndMergeRunner.preview(history.restore(objects, at.toString()), MAX_LISTED));
         return "history/restore :: preview";
     }
 
@@ -81,37 +82,40 @@ final class RestoreController {
 
     @PostMapping("/buckets/{bucket}/history/restore")
     @ResponseBody
-    ChangeOutcome restore(@PathVariable String bucket, @RequestBody Selection selection, ConsoleSession session) {
+    RestoreOrMergeResult restore(
+            @PathVariable String bucket, @RequestBody Selection selection, ConsoleSession session) {
         return change(bucket, selection, objects -> api.history(session).restore(objects, selection.at()));
     }
 
     @PostMapping("/buckets/{bucket}/history/undelete")
     @ResponseBody
-    ChangeOutcome undelete(@PathVariable String bucket, @RequestBody Selection selection, ConsoleSession session) {
+    RestoreOrMergeResult undelete(
+            @PathVariable String bucket, @RequestBody Selection selection, ConsoleSession session) {
         return change(bucket, selection, objects -> api.history(session).undelete(objects, selection.at()));
     }
 
-    private static ChangeOutcome change(
+    private static RestoreOrMergeResult change(
             String bucket, Selection selection, Function<ObjectSelection, PendingBucketChange> plan) {
         List<String> keys = selection.keys();
         PendingBucketChange wholeFolder = plan.apply(new ObjectSelection(bucket, selection.prefix(), false));
         if (keys.isEmpty() || (keys.size() > MAX_CHANGES && changesOnlySelected(wholeFolder, selection))) {
-            return ChangeOutcome.of(List.of(TimeLimitedChangeRunner.run(wholeFolder)), List.of());
+            return RestoreOrMergeResult.of(List.of(TimeLimitedRestoreAndMergeRunner.run(wholeFolder)), List.of());
         }
         List<BucketChangeInfo> changes = new ArrayList<>();
         // A bucket has one change at a time, so the next one cannot start before a large one has ended.
         while (changes.size() < Math.min(keys.size(), MAX_CHANGES)
                 && (changes.isEmpty() || changes.getLast().hasEnded())) {
             String key = keys.get(changes.size());
-            changes.add(TimeLimitedChangeRunner.run(plan.apply(new ObjectSelection(bucket, key, !key.endsWith("/")))));
+            changes.add(TimeLimitedRestoreAndMergeRunner.run(
+                    plan.apply(new ObjectSelection(bucket, key, !key.endsWith("/")))));
         }
-        return ChangeOutcome.of(changes, keys.subList(changes.size(), keys.size()));
+        return RestoreOrMergeResult.of(changes, keys.subList(changes.size(), keys.size()));
     }
 
     /** After "Select all", one change of the folder usually has the same effect as thousands for its files. */
     private static boolean changesOnlySelected(PendingBucketChange wholeFolder, Selection selection) {
         Set<String> selected = Set.copyOf(selection.keys());
-        DifferencePages.Summary summary = TimeLimitedChangeRunner.preview(wholeFolder, MAX_COMPARED);
+        DifferencePages.Summary summary = TimeLimitedRestoreAndMergeRunner.preview(wholeFolder, MAX_COMPARED);
         return summary.complete()
                 && summary.omitted() == 0
                 && summary.differences().stream().map(Difference::key).allMatch(key -> {
@@ -125,8 +129,9 @@ final class RestoreController {
     String undeleteBucket(@PathVariable String bucket, ConsoleSession session, HttpServletResponse response) {
         HistoryServiceClient history = api.history(session);
         var _ = history.undeleteBucket(bucket);
-        BucketChangeInfo files = TimeLimitedChangeRunner.run(history.undelete(ObjectSelection.wholeBucket(bucket), ""));
-        Notice.success(
+        BucketChangeInfo files =
+                TimeLimitedRestoreAndMergeRunner.run(history.undelete(ObjectSelection.wholeBucket(bucket), ""));
+        FlashMessage.success(
                 response,
                 "Restored the bucket " + bucket + (files.isVisible() ? "" : ". Its files appear in a moment"));
         return "redirect:/buckets/{bucket}";

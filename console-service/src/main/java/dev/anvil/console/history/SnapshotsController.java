@@ -4,7 +4,7 @@ import dev.anvil.client.history.BucketHistory;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.Snapshot;
 import dev.anvil.client.history.SnapshotSchedule;
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -52,7 +52,7 @@ final class SnapshotsController {
             ConsoleSession session,
             HttpServletResponse response) {
         Snapshot created = api.history(session).createSnapshot(bucket, name.strip(), null);
-        Notice.success(response, "Created the snapshot " + created.name());
+        FlashMessage.success(response, "Created the snapshot " + created.name());
         return LIST;
     }
 
@@ -80,7 +80,7 @@ final class SnapshotsController {
                     HttpStatus.BAD_REQUEST, "The date is not valid", "Choose a date and a time in the future.");
         }
         var _ = api.history(session).lockSnapshot(bucket, name, end);
-        Notice.success(response, "Locked the snapshot " + name);
+        FlashMessage.success(response, "Locked the snapshot " + name);
         return LIST;
     }
 
@@ -91,7 +91,7 @@ final class SnapshotsController {
             ConsoleSession session,
             HttpServletResponse response) {
         api.history(session).deleteSnapshot(bucket, name);
-        Notice.success(response, "Deleted the snapshot " + name);
+        FlashMessage.success(response, "Deleted the snapshot " + name);
         return LIST;
     }
 
@@ -108,7 +108,7 @@ final class SnapshotsController {
             throw new ProblemException(HttpStatus.BAD_REQUEST, "The schedule is not valid", e.getMessage() + ".");
         }
         var _ = api.history(session).setSchedules(bucket, schedules);
-        Notice.success(response, "Saved the schedule");
+        FlashMessage.success(response, "Saved the schedule");
         return LIST;
     }
 }

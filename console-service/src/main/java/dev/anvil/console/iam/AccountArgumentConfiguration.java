@@ -16,7 +16,7 @@ import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Passes the {@link Account} to the methods of controllers that declare it as a parameter. */
+/** Passes the {@link SelectedAccount} to the methods of controllers that declare it as a parameter. */
 @Configuration(proxyBeanMethods = false)
 class AccountArgumentConfiguration implements WebMvcConfigurer, HandlerMethodArgumentResolver {
     private final SignedInGatewayClient api;
@@ -41,7 +41,7 @@ class AccountArgumentConfiguration implements WebMvcConfigurer, HandlerMethodArg
 
     @Override
     public boolean supportsParameter(MethodParameter parameter) {
-        return parameter.getParameterType().equals(Account.class);
+        return parameter.getParameterType().equals(SelectedAccount.class);
     }
 
     @Override
@@ -51,8 +51,8 @@ class AccountArgumentConfiguration implements WebMvcConfigurer, HandlerMethodArg
             NativeWebRequest web,
             @Nullable WebDataBinderFactory binders) {
         HttpServletRequest request = (HttpServletRequest) web.getNativeRequest();
-        Account account =
-                new Account(ConsoleSession.of(request).orElseThrow(), ChosenTenantFilter.tenant(request), api, iam);
+        SelectedAccount account = new SelectedAccount(
+                ConsoleSession.of(request).orElseThrow(), ChosenTenantFilter.tenant(request), api, iam);
         request.setAttribute("account", account);
         return account;
     }

@@ -1,6 +1,6 @@
 package dev.anvil.console.iam;
 
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.IamClient;
@@ -47,12 +47,16 @@ final class IdentityController {
     }
 
     @GetMapping("/access/{kinds}")
-    String list(@PathVariable String kinds, @RequestParam(defaultValue = "") String q, Account account, Model model) {
+    String list(
+            @PathVariable String kinds,
+            @RequestParam(defaultValue = "") String q,
+            SelectedAccount account,
+            Model model) {
         IamIdentityType kind = IamIdentityType.of(kinds);
         model.addAttribute("kind", kind);
         model.addAttribute("q", q);
         model.addAttribute("most", MAX_SHOWN);
-        model.addAttribute("may", account.may(Account.ANY_RESOURCE));
+        model.addAttribute("may", account.may(SelectedAccount.ANY_RESOURCE));
         EmptyIfAccessDenied.get(() -> account.identities().list(kind))
                 .ifPresent(all -> model.addAttribute("identities", matching(all, q)));
         return "access/identities";
@@ -68,7 +72,7 @@ final class IdentityController {
 
     /** The rest of a row, which is loaded when the row becomes visible. */
     @GetMapping("/access/{kinds}/{name}/summary")
-    String summary(@PathVariable String kinds, @PathVariable String name, Account account, Model model) {
+    String summary(@PathVariable String kinds, @PathVariable String name, SelectedAccount account, Model model) {
         IdentityClient identities = account.identities();
         if (IamIdentityType.of(kinds) == IamIdentityType.GROUP) {
             model.addAttribute("members", identities.members(name));
@@ -87,17 +91,20 @@ final class IdentityController {
 
     @PostMapping("/access/{kinds}")
     String create(
-            @PathVariable String kinds, @RequestParam String name, Account account, HttpServletResponse response) {
+            @PathVariable String kinds,
+            @RequestParam String name,
+            SelectedAccount account,
+            HttpServletResponse response) {
         IamIdentityType kind = IamIdentityType.of(kinds);
         IamClient client = account.iam();
         new IdentityClient(client)
                 .create(kind, name, kind == IamIdentityType.ROLE ? TRUST_ACCOUNT.formatted(client.accountId()) : "");
-        Notice.success(response, "Created the " + kind.word() + " " + name);
+        FlashMessage.success(response, "Created the " + kind.word() + " " + name);
         return "redirect:/access/" + kinds + "/" + name;
     }
 
     @GetMapping("/access/{kinds}/{name}")
-    String show(@PathVariable String kinds, @PathVariable String name, Account account, Model model) {
+    String show(@PathVariable String kinds, @PathVariable String name, SelectedAccount account, Model model) {
         IamIdentityType kind = IamIdentityType.of(kinds);
         IdentityClient identities = account.identities();
         IamIdentityInfo identity = identities.get(kind, name);
@@ -152,7 +159,7 @@ final class IdentityController {
             @PathVariable String name,
             @RequestParam String action,
             @RequestParam(defaultValue = "") String value,
-            Account account,
+            SelectedAccount account,
             HttpServletResponse response) {
         IamIdentityType kind = IamIdentityType.of(kinds);
         IdentityClient identities = account.identities();
@@ -170,14 +177,14 @@ final class IdentityController {
             case "delete-key" -> identities.deleteKey(name, value);
             case "delete" -> {
                 identities.delete(kind, name);
-                Notice.success(response, "Deleted the " + kind.word() + " " + name);
+                FlashMessage.success(response, "Deleted the " + kind.word() + " " + name);
                 return "redirect:/access/{kinds}";
             }
             default ->
                 throw new ProblemException(
                         HttpStatus.BAD_REQUEST, "Unknown action '" + action + "'", "Use the buttons of the page.");
         }
-        Notice.success(response, "Saved");
+        FlashMessage.success(response, "Saved");
         return "redirect:/access/{kinds}/{name}";
     }
 }

@@ -1,6 +1,6 @@
 package dev.anvil.console.iam;
 
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import jakarta.servlet.http.HttpServletResponse;
@@ -25,7 +25,7 @@ final class IdentityPolicyController {
             @PathVariable String kinds,
             @PathVariable String name,
             @RequestParam(defaultValue = "") String policy,
-            Account account,
+            SelectedAccount account,
             Model model) {
         IamIdentityType kind = IamIdentityType.of(kinds);
         IdentityClient identities = account.identities();
@@ -59,7 +59,7 @@ final class IdentityPolicyController {
             @RequestParam String policy,
             @RequestParam String document,
             @RequestParam(defaultValue = "false") boolean isNew,
-            Account account,
+            SelectedAccount account,
             HttpServletResponse response) {
         IamIdentityType kind = IamIdentityType.of(kinds);
         IdentityClient identities = account.identities();
@@ -71,21 +71,21 @@ final class IdentityPolicyController {
                     HttpStatus.CONFLICT, "The policy " + policy + " exists already", "Choose another name.");
         }
         identities.putPolicy(kind, name, policy, document);
-        Notice.success(response, "Saved the policy");
+        FlashMessage.success(response, "Saved the policy");
         return "redirect:/access/{kinds}/{name}";
     }
 
-    /** Adds a {@link PolicyProposal}. */
+    /** Adds a {@link PolicyForDeniedRequest}. */
     @PostMapping(path = "/access/{kinds}/{name}/policy", params = "proposal")
     String allow(
             @PathVariable String kinds,
             @PathVariable String name,
             @RequestParam String proposal,
             @RequestParam String document,
-            Account account,
+            SelectedAccount account,
             HttpServletResponse response) {
         account.identities().addPolicy(IamIdentityType.of(kinds), name, proposal, document);
-        Notice.success(response, "Added the policy");
+        FlashMessage.success(response, "Added the policy");
         return "redirect:/access/{kinds}/{name}";
     }
 
@@ -93,21 +93,21 @@ final class IdentityPolicyController {
     String grant(
             @PathVariable String kinds,
             @PathVariable String name,
-            @RequestParam Grant.Level level,
+            @RequestParam FolderPermission.Level level,
             @RequestParam String bucket,
             @RequestParam(defaultValue = "") String folder,
-            Account account,
+            SelectedAccount account,
             HttpServletResponse response) {
-        Grant grant = Grant.of(level, bucket, folder);
+        FolderPermission grant = FolderPermission.of(level, bucket, folder);
         account.identities().addPolicy(IamIdentityType.of(kinds), name, grant.name(), grant.document());
-        Notice.success(response, name + " may " + grant.text());
+        FlashMessage.success(response, name + " may " + grant.text());
         return "redirect:/access/{kinds}/{name}";
     }
 
     /** Shows the policy that the fields of a form result in, while a person fills them in. */
     @PostMapping("/access/grant-preview")
     String preview(
-            @RequestParam Grant.Level level,
+            @RequestParam FolderPermission.Level level,
             @RequestParam(defaultValue = "") String bucket,
             @RequestParam(defaultValue = "") String folder,
             Model model) {
@@ -116,7 +116,8 @@ final class IdentityPolicyController {
             if (!bucket.isBlank()) {
                 model.addAttribute(
                         "document",
-                        PolicyFormatter.format(Grant.of(level, bucket, folder).document()));
+                        PolicyFormatter.format(
+                                FolderPermission.of(level, bucket, folder).document()));
             }
         } catch (ProblemException incomplete) {
             model.addAttribute("mistake", incomplete.problem());
@@ -129,15 +130,15 @@ final class IdentityPolicyController {
             @PathVariable String kinds,
             @PathVariable String name,
             @RequestParam String policy,
-            Account account,
+            SelectedAccount account,
             HttpServletResponse response) {
         account.identities().deletePolicy(IamIdentityType.of(kinds), name, policy);
-        Notice.success(response, "Deleted the policy");
+        FlashMessage.success(response, "Deleted the policy");
         return "redirect:/access/{kinds}/{name}";
     }
 
     @GetMapping("/access/roles/{name}/trust")
-    String editTrust(@PathVariable String name, Account account, Model model) {
+    String editTrust(@PathVariable String name, SelectedAccount account, Model model) {
         IamIdentityInfo role = account.identities().get(IamIdentityType.ROLE, name);
         Set<String> may = account.may(role.arn());
         String back = "/access/roles/" + name;
@@ -159,9 +160,12 @@ final class IdentityPolicyController {
 
     @PostMapping("/access/roles/{name}/trust")
     String saveTrust(
-            @PathVariable String name, @RequestParam String document, Account account, HttpServletResponse response) {
+            @PathVariable String name,
+            @RequestParam String document,
+            SelectedAccount account,
+            HttpServletResponse response) {
         account.identities().updateTrustPolicy(name, document);
-        Notice.success(response, "Saved the trust policy");
+        FlashMessage.success(response, "Saved the trust policy");
         return "redirect:/access/roles/{name}";
     }
 }

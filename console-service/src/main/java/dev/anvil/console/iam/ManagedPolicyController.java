@@ -1,6 +1,6 @@
 package dev.anvil.console.iam;
 
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URLEncoder;
@@ -20,8 +20,8 @@ final class ManagedPolicyController {
     private static final String LIST = "/access/policies";
 
     @GetMapping(LIST)
-    String list(Account account, Model model) {
-        model.addAttribute("may", account.may(Account.ANY_RESOURCE));
+    String list(SelectedAccount account, Model model) {
+        model.addAttribute("may", account.may(SelectedAccount.ANY_RESOURCE));
         model.addAttribute("most", MAX_SHOWN);
         EmptyIfAccessDenied.get(() -> account.policies().list())
                 .ifPresent(all -> model.addAttribute(
@@ -34,8 +34,8 @@ final class ManagedPolicyController {
     }
 
     @GetMapping("/access/policy")
-    String create(Account account, Model model) {
-        Set<String> may = account.may(Account.ANY_RESOURCE);
+    String create(SelectedAccount account, Model model) {
+        Set<String> may = account.may(SelectedAccount.ANY_RESOURCE);
         model.addAttribute("may", may);
         model.addAttribute(
                 "page",
@@ -53,7 +53,7 @@ final class ManagedPolicyController {
     }
 
     @GetMapping(path = "/access/policy", params = "arn")
-    String edit(@RequestParam String arn, Account account, Model model) {
+    String edit(@RequestParam String arn, SelectedAccount account, Model model) {
         ManagedPolicyClient policies = account.policies();
         ManagedPolicyInfo policy = policies.get(arn);
         Set<String> may = account.may(arn);
@@ -81,26 +81,32 @@ final class ManagedPolicyController {
     /** @param policy the name of the new policy */
     @PostMapping("/access/policy")
     String create(
-            @RequestParam String policy, @RequestParam String document, Account account, HttpServletResponse response) {
+            @RequestParam String policy,
+            @RequestParam String document,
+            SelectedAccount account,
+            HttpServletResponse response) {
         account.policies().create(policy, document);
-        Notice.success(response, "Created the policy " + policy);
+        FlashMessage.success(response, "Created the policy " + policy);
         return "redirect:" + LIST;
     }
 
     @PostMapping(path = "/access/policy", params = "arn")
     String save(
-            @RequestParam String arn, @RequestParam String document, Account account, HttpServletResponse response) {
+            @RequestParam String arn,
+            @RequestParam String document,
+            SelectedAccount account,
+            HttpServletResponse response) {
         account.policies().update(arn, document);
-        Notice.success(response, "Saved the policy");
+        FlashMessage.success(response, "Saved the policy");
         return "redirect:" + LIST;
     }
 
     @PostMapping(
             path = "/access/policy",
             params = {"arn", "delete"})
-    String delete(@RequestParam String arn, Account account, HttpServletResponse response) {
+    String delete(@RequestParam String arn, SelectedAccount account, HttpServletResponse response) {
         account.policies().delete(arn);
-        Notice.success(response, "Deleted the policy");
+        FlashMessage.success(response, "Deleted the policy");
         return "redirect:" + LIST;
     }
 }

@@ -7,11 +7,12 @@ import java.util.Map;
 /** Example policies by their descriptions. Words in capitals are placeholders. */
 final class PolicyExamples {
     private static final String OPENID_CONNECT = "Sign-in with OpenID Connect";
-    private static final String ONE_FOLDER = new Grant(Grant.Level.WRITE, "BUCKET", "FOLDER/").document();
+    private static final String ONE_FOLDER =
+            new FolderPermission(FolderPermission.Level.WRITE, "BUCKET", "FOLDER/").document();
 
     static final Map<String, String> IDENTITY_POLICIES = examples(
             "Read one bucket",
-            new Grant(Grant.Level.READ, "BUCKET", "").document(),
+            new FolderPermission(FolderPermission.Level.READ, "BUCKET", "").document(),
             "Read and write one folder",
             ONE_FOLDER,
             "A home folder for each user",

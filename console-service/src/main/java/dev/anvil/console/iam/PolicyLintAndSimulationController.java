@@ -32,7 +32,7 @@ final class PolicyLintAndSimulationController {
             @RequestParam(defaultValue = "") String document,
             @RequestParam String action,
             @RequestParam String resource,
-            Account account,
+            SelectedAccount account,
             Model model) {
         String target =
                 resource.startsWith("arn:") || resource.equals("*") ? resource : AllowPolicyBuilder.ARN + resource;

@@ -155,7 +155,7 @@ final class PolicyLinter {
 
     private void action() {
         String action = text();
-        if (!PolicyActions.exists(action)) {
+        if (!KnownPolicyActions.exists(action)) {
             add(action.isEmpty() ? "An action is a text, such as \"s3:GetObject\"" : "Unknown action " + action);
         } else if (trust
                 && !action.equals("*")

@@ -25,7 +25,7 @@ public record PolicySummary(String name, List<String> sentences) {
                 .filter(_ -> statements.size() > MAX_STATEMENTS);
         return new PolicySummary(
                 name,
-                Grant.recognise(policy)
+                FolderPermission.recognise(policy)
                         .map(grant -> List.of("May " + grant.text()))
                         .orElseGet(() -> Stream.concat(
                                         statements.stream()

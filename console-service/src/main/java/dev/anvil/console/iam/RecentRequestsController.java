@@ -74,7 +74,7 @@ final class RecentRequestsController {
 
     /** The content of the dialog about one request. Administrators send its tenant, in which a policy may be added. */
     @GetMapping("/requests/{id}")
-    String explain(@PathVariable String id, ConsoleSession session, Account account, Model model) {
+    String explain(@PathVariable String id, ConsoleSession session, SelectedAccount account, Model model) {
         RequestInfo request = find(session, "", RequestFilter.ofId(id)).stream()
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
@@ -88,12 +88,13 @@ final class RecentRequestsController {
             boolean ofThisAccount =
                     !api.isAdministrator(session) || account.tenant().equals(request.tenant());
             model.addAttribute("statement", formatted(denial.statement()));
-            model.addAttribute("proposals", PolicyProposal.of(denial));
-            model.addAttribute("warnings", PolicyProposal.warnings(denial, kind == IamIdentityType.ROLE));
-            model.addAttribute("policy", PolicyProposal.name(denial));
+            model.addAttribute("proposals", PolicyForDeniedRequest.of(denial));
+            model.addAttribute("warnings", PolicyForDeniedRequest.warnings(denial, kind == IamIdentityType.ROLE));
+            model.addAttribute("policy", PolicyForDeniedRequest.name(denial));
             model.addAttribute(
                     "mayAllow",
-                    ofThisAccount && account.may(Account.ANY_RESOURCE).contains("iam:Put" + kind.title() + "Policy"));
+                    ofThisAccount
+                            && account.may(SelectedAccount.ANY_RESOURCE).contains("iam:Put" + kind.title() + "Policy"));
         }
         return "access/requests :: explanation";
     }

@@ -1,7 +1,7 @@
 package dev.anvil.console.iam;
 
 import dev.anvil.client.TenantInfo;
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -50,7 +50,7 @@ final class TenantsController {
             ConsoleSession session,
             HttpServletResponse response) {
         TenantInfo created = client.administration(session).createTenant(name.strip(), "", email.strip(), null);
-        Notice.success(response, "Created the tenant " + created.name());
+        FlashMessage.success(response, "Created the tenant " + created.name());
         return "redirect:/access/users?tenant=" + created.name();
     }
 
@@ -74,7 +74,7 @@ final class TenantsController {
                     HttpStatus.CONFLICT, "You belong to this tenant", "Deleting it would delete your own access key.");
         }
         client.administration(session).deleteTenant(tenant);
-        Notice.success(response, "Deleted the tenant " + tenant);
+        FlashMessage.success(response, "Deleted the tenant " + tenant);
         return "redirect:/access/tenants";
     }
 }

@@ -3,7 +3,7 @@ package dev.anvil.console.object;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
-import dev.anvil.console.history.TimeLimitedChangeRunner;
+import dev.anvil.console.history.TimeLimitedRestoreAndMergeRunner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,7 +24,7 @@ public record FolderListing(
         List<ListingEntry> entries,
         @Nullable String next,
         boolean incomplete,
-        @Nullable SearchPosition searched) {
+        @Nullable ObjectSearchCursor searched) {
     private static final int PAGE_SIZE = 100;
 
     /** The maximum page size of S3. S3 lists by name, so only the entries of one page can be sorted differently. */
@@ -56,16 +56,16 @@ public record FolderListing(
      */
     private static FolderListing search(FolderQuery query, String after, S3Client client) {
         List<ListingEntry> found = new ArrayList<>();
-        SearchPosition position = null;
+        ObjectSearchCursor position = null;
         String next = null;
-        if (!SearchPosition.isPosition(after)) {
+        if (!ObjectSearchCursor.isPosition(after)) {
             FolderListing beginning = existing(query, after, client);
             found.addAll(beginning.entries);
             next = beginning.next;
         }
         if (next == null) {
-            SearchPosition start =
-                    SearchPosition.isPosition(after) ? SearchPosition.parse(after) : SearchPosition.START;
+            ObjectSearchCursor start =
+                    ObjectSearchCursor.isPosition(after) ? ObjectSearchCursor.parse(after) : ObjectSearchCursor.START;
             RecursiveListingPage scan = RecursiveListingPage.of(query.folder(), start.token(), client);
             String prefix = query.folder().prefix() + query.filter();
             scan.matches(query.filter(), start.key()).stream()
@@ -85,7 +85,7 @@ public record FolderListing(
     /** Lists the first files in a folder and below it that an undeletion would bring back. */
     static FolderListing deletedInHistory(FolderQuery query, HistoryServiceClient history) {
         Folder folder = query.folder();
-        DifferencePages.Summary deleted = TimeLimitedChangeRunner.preview(
+        DifferencePages.Summary deleted = TimeLimitedRestoreAndMergeRunner.preview(
                 history.undelete(new ObjectSelection(folder.bucket(), folder.prefix() + query.filter(), false), ""),
                 MAX_SORTED);
         return new FolderListing(

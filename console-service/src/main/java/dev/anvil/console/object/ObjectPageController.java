@@ -1,8 +1,8 @@
 package dev.anvil.console.object;
 
 import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.NameValueLinesCodec;
-import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -45,10 +45,11 @@ final class ObjectPageController {
 
     private final S3ClientFactory s3;
     private final SignedInGatewayClient api;
-    private final Previews previews;
+    private final MemoryLimitedPreviewRenderer previews;
     private final InstantSource clock;
 
-    ObjectPageController(S3ClientFactory s3, SignedInGatewayClient api, Previews previews, InstantSource clock) {
+    ObjectPageController(
+            S3ClientFactory s3, SignedInGatewayClient api, MemoryLimitedPreviewRenderer previews, InstantSource clock) {
         this.s3 = s3;
         this.api = api;
         this.previews = previews;
@@ -161,7 +162,7 @@ final class ObjectPageController {
         client.putObjectLegalHold(request -> request.bucket(bucket)
                 .key(key)
                 .legalHold(lock -> lock.status(hold ? ObjectLockLegalHoldStatus.ON : ObjectLockLegalHoldStatus.OFF)));
-        Notice.success(response, "Saved the retention");
+        FlashMessage.success(response, "Saved the retention");
         return page(bucket, key);
     }
 

@@ -1,7 +1,7 @@
 package dev.anvil.console.object;
 
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.NameValueLinesCodec;
-import dev.anvil.console.page.Notice;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.session.ConsoleSession;
@@ -53,7 +53,7 @@ final class ObjectTagsAndMetadataController {
                 .toList();
         s3.as(session)
                 .putObjectTagging(request -> request.bucket(bucket).key(key).tagging(set -> set.tagSet(tagSet)));
-        Notice.success(response, "Saved the tags");
+        FlashMessage.success(response, "Saved the tags");
         return ObjectPageController.page(bucket, key);
     }
 
@@ -96,7 +96,7 @@ final class ObjectTagsAndMetadataController {
                     .key(key)
                     .accessControlPolicy(policy -> policy.owner(access.owner()).grants(access.grants())));
         }
-        Notice.success(response, "Saved the metadata");
+        FlashMessage.success(response, "Saved the metadata");
         return ObjectPageController.page(bucket, key);
     }
 

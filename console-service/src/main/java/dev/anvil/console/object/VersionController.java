@@ -1,7 +1,7 @@
 package dev.anvil.console.object;
 
 import dev.anvil.client.BucketUsageAndPermissions;
-import dev.anvil.console.page.Notice;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -27,9 +27,9 @@ import software.amazon.awssdk.services.s3.S3Client;
 final class VersionController {
     private final S3ClientFactory s3;
     private final SignedInGatewayClient api;
-    private final Previews previews;
+    private final MemoryLimitedPreviewRenderer previews;
 
-    VersionController(S3ClientFactory s3, SignedInGatewayClient api, Previews previews) {
+    VersionController(S3ClientFactory s3, SignedInGatewayClient api, MemoryLimitedPreviewRenderer previews) {
         this.s3 = s3;
         this.api = api;
         this.previews = previews;
@@ -120,7 +120,7 @@ final class VersionController {
                         .sourceVersionId(version)
                         .destinationBucket(bucket)
                         .destinationKey(key));
-        Notice.success(response, "Restored this version. It is the newest one now");
+        FlashMessage.success(response, "Restored this version. It is the newest one now");
         return ObjectPageController.page(bucket, key);
     }
 
@@ -136,7 +136,7 @@ final class VersionController {
         boolean marker = Boolean.TRUE.equals(
                 client.deleteObject(request -> request.bucket(bucket).key(key).versionId(version))
                         .deleteMarker());
-        Notice.success(response, marker ? "Restored " + Folder.nameOf(key) : "Deleted the version");
+        FlashMessage.success(response, marker ? "Restored " + Folder.nameOf(key) : "Deleted the version");
         return VersionEntry.list(client, bucket, key).isEmpty()
                 ? "redirect:" + new FolderQuery(Folder.of(bucket, key), "", SortOrder.NAME, false).page()
                 : ObjectPageController.page(bucket, key);

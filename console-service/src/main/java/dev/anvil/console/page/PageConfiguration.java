@@ -48,10 +48,10 @@ class PageConfiguration {
     }
 
     @Bean
-    static FilterRegistrationBean<PageAttributes> pageAttributes(
+    static FilterRegistrationBean<CommonTemplateVariables> pageAttributes(
             VersionedAssetsPath assets, ObjectProvider<SignedInGatewayClient> administration, GatewaySettings gateway) {
-        FilterRegistrationBean<PageAttributes> filter =
-                new FilterRegistrationBean<>(new PageAttributes(assets, administration, gateway));
+        FilterRegistrationBean<CommonTemplateVariables> filter =
+                new FilterRegistrationBean<>(new CommonTemplateVariables(assets, administration, gateway));
         filter.setOrder(Ordered.HIGHEST_PRECEDENCE + 20);
         return filter;
     }
@@ -74,7 +74,7 @@ class PageConfiguration {
     static ThymeleafViewResolver templates(SpringTemplateEngine engine) {
         ThymeleafViewResolver resolver = new ThymeleafViewResolver();
         resolver.setTemplateEngine(engine);
-        resolver.setViewClass(PageView.class);
+        resolver.setViewClass(HtmxPageView.class);
         resolver.setCharacterEncoding("UTF-8");
         resolver.setContentType("text/html;charset=UTF-8");
         return resolver;

@@ -37,7 +37,7 @@ final class ProblemExceptionHandler {
         String text = problem.title() + ". " + problem.explanation();
         if (request.getHeader("HX-Request") != null) {
             response.setHeader("HX-Reswap", "none");
-            Notice.problem(response, text);
+            FlashMessage.problem(response, text);
         }
         response.setContentType("text/plain;charset=UTF-8");
         response.getWriter().write(text);

@@ -21,14 +21,14 @@ final class IdentityProviderSignInClient implements IdentityProviderSignIn, Auto
     private static final Duration CACHE_LIFETIME = Duration.ofMinutes(1);
 
     private final StsClient sts;
-    private final ClientSecretSettings clientSecrets;
+    private final OidcClientSecretSettings clientSecrets;
     private final LoadingCache<String, SignInOptions> options =
             Caffeine.newBuilder().expireAfterWrite(CACHE_LIFETIME).build(_ -> load());
 
     /** How people can sign in at the gateways. */
     private record SignInOptions(List<SignInProvider> providers, boolean ldap) {}
 
-    IdentityProviderSignInClient(GatewaySettings settings, ClientSecretSettings clientSecrets) {
+    IdentityProviderSignInClient(GatewaySettings settings, OidcClientSecretSettings clientSecrets) {
         this.clientSecrets = clientSecrets;
         this.sts = new StsClient(URI.create(settings.s3Endpoint()).resolve("/"), CaFile.context(null));
     }

@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({GatewaySettings.class, ClientSecretSettings.class})
+@EnableConfigurationProperties({GatewaySettings.class, OidcClientSecretSettings.class})
 class ServiceClientConfiguration {
     private static final int MAX_CONNECTIONS = 256;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);

@@ -43,7 +43,7 @@ class ClusterHealthFindingTest {
                 new ClusterInfo("", "r", List.of(services), List.of()),
                 tasks,
                 sweep,
-                HomeController.RecentTraffic.of(List.of()));
+                AdminDashboardController.RecentTraffic.of(List.of()));
     }
 
     @Test

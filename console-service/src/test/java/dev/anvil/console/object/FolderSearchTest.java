@@ -113,7 +113,7 @@ class FolderSearchTest {
 
         FolderListing first = FolderListing.of(query("", "log", SortOrder.NAME), "", s3);
 
-        assertThat(first.searched()).isEqualTo(new SearchPosition(1_000, "1000", "a/my logs/0999"));
+        assertThat(first.searched()).isEqualTo(new ObjectSearchCursor(1_000, "1000", "a/my logs/0999"));
         assertThat(search("", "log")).containsExactly("a/my logs/", "z/last.log");
     }
 

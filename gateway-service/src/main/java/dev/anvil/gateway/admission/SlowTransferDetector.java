@@ -14,10 +14,10 @@ import java.util.function.LongSupplier;
 public final class SlowTransferDetector {
     /** The transfer that is furthest behind comes first. */
     public static final Comparator<SlowTransferDetector> SLOWEST_FIRST = Comparator.<SlowTransferDetector>comparingLong(
-                    transfer -> transfer.leftNanos(TransferEvictionThreshold.SIGNED))
-            .thenComparingLong(transfer -> transfer.leftNanos(TransferEvictionThreshold.OF_APP_WITH_MOST_PLACES));
+                    transfer -> transfer.leftNanos(SlowTransferAbortThreshold.SIGNED))
+            .thenComparingLong(transfer -> transfer.leftNanos(SlowTransferAbortThreshold.OF_APP_WITH_MOST_PLACES));
 
-    private static final TransferEvictionThreshold[] THRESHOLDS = TransferEvictionThreshold.values();
+    private static final SlowTransferAbortThreshold[] THRESHOLDS = SlowTransferAbortThreshold.values();
 
     /** The connection of the client. */
     @FunctionalInterface
@@ -94,11 +94,11 @@ public final class SlowTransferDetector {
         return minRate.bytesPerSecond() > 0 && leftNanos[THRESHOLDS.length] < 0;
     }
 
-    boolean isBelow(TransferEvictionThreshold threshold) {
+    boolean isBelow(SlowTransferAbortThreshold threshold) {
         return leftNanos(threshold) < 0;
     }
 
-    private synchronized long leftNanos(TransferEvictionThreshold threshold) {
+    private synchronized long leftNanos(SlowTransferAbortThreshold threshold) {
         countWait();
         return leftNanos[threshold.ordinal()];
     }

@@ -3,8 +3,8 @@ package dev.anvil.gateway.auth;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.anvil.catalogue.attribute.Tag;
-import dev.anvil.gateway.cache.CredentialDirectory;
-import dev.anvil.gateway.cache.RoleDirectory;
+import dev.anvil.gateway.cache.CredentialLookup;
+import dev.anvil.gateway.cache.RoleLookup;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.IamUser;
 import dev.anvil.gateway.catalogue.PrincipalPolicies;
@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
     private static final String TEMPORARY_PREFIX = "ASIA";
 
-    private final CredentialDirectory credentials;
-    private final RoleDirectory roles;
-    private final SessionTokens tokens;
+    private final CredentialLookup credentials;
+    private final RoleLookup roles;
+    private final SessionTokenCodec tokens;
 
     /**
      * Weak keys: an entry is removed when the credential that it was created from is no longer used. Soft values: the
@@ -71,7 +71,7 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
         }
     }
 
-    public AccessKeyResolver(CredentialDirectory credentials, RoleDirectory roles, SessionTokens tokens) {
+    public AccessKeyResolver(CredentialLookup credentials, RoleLookup roles, SessionTokenCodec tokens) {
         this.credentials = credentials;
         this.roles = roles;
         this.tokens = tokens;

@@ -2,7 +2,7 @@ package dev.anvil.gateway.auth;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.policy.ConditionContext;
-import dev.anvil.policy.ConditionKeysWithoutNewObject;
+import dev.anvil.policy.ConditionKeysForUnknownNewObject;
 import dev.anvil.policy.ConditionKeysWithoutObjectTags;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +97,7 @@ public record RequiredHistoryPermission(RequiredPermission permission, Resource 
     public ConditionContext conditionKeys(ConditionContext ofRequest) {
         return switch (permission.action()) {
             case OBJECT_READ, OBJECT_READ_HISTORY -> new ConditionKeysWithoutObjectTags(ofRequest);
-            case OBJECT_WRITE -> new ConditionKeysWithoutNewObject(ofRequest);
+            case OBJECT_WRITE -> new ConditionKeysForUnknownNewObject(ofRequest);
             default -> ofRequest;
         };
     }

@@ -3,7 +3,7 @@ package dev.anvil.gateway.body;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.RequestHeaders;
-import dev.anvil.signature.PayloadVerification;
+import dev.anvil.signature.PayloadSigningMode;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 record DeclaredDigests(
         OptionalLong length,
-        PayloadVerification verification,
+        PayloadSigningMode verification,
         byte @Nullable [] md5,
         @Nullable DeclaredChecksum checksum) {
     private static final int MD5_BYTES = 16;
 
-    static DeclaredDigests parse(RequestHeaders headers, PayloadVerification verification) {
+    static DeclaredDigests parse(RequestHeaders headers, PayloadSigningMode verification) {
         return new DeclaredDigests(
                 length(headers, verification),
                 verification,
@@ -29,7 +29,7 @@ record DeclaredDigests(
     }
 
     /** For requests whose checksum headers do not refer to their body. */
-    static DeclaredDigests withoutChecksum(RequestHeaders headers, PayloadVerification verification) {
+    static DeclaredDigests withoutChecksum(RequestHeaders headers, PayloadSigningMode verification) {
         return new DeclaredDigests(
                 length(headers, verification),
                 verification,
@@ -41,12 +41,12 @@ record DeclaredDigests(
         return isChunked(verification);
     }
 
-    private static boolean isChunked(PayloadVerification verification) {
-        return verification instanceof PayloadVerification.SignedChunks
-                || verification instanceof PayloadVerification.UnsignedChunks;
+    private static boolean isChunked(PayloadSigningMode verification) {
+        return verification instanceof PayloadSigningMode.SignedChunks
+                || verification instanceof PayloadSigningMode.UnsignedChunks;
     }
 
-    private static OptionalLong length(RequestHeaders headers, PayloadVerification verification) {
+    private static OptionalLong length(RequestHeaders headers, PayloadSigningMode verification) {
         Optional<String> length =
                 headers.first(isChunked(verification) ? "x-amz-decoded-content-length" : "content-length");
         try {

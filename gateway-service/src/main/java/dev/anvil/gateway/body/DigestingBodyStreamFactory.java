@@ -1,7 +1,7 @@
 package dev.anvil.gateway.body;
 
 import dev.anvil.model.Checksum;
-import dev.anvil.signature.PayloadVerification;
+import dev.anvil.signature.PayloadSigningMode;
 import java.io.InputStream;
 import java.util.List;
 import java.util.OptionalLong;
@@ -15,7 +15,7 @@ import java.util.function.Function;
 public final class DigestingBodyStreamFactory {
     private DigestingBodyStreamFactory() {}
 
-    public static BodyStream open(InputStream bytes, Set<Checksum.Algorithm> computed, BlockPool pool) {
+    public static BodyStream open(InputStream bytes, Set<Checksum.Algorithm> computed, BodyBufferPool pool) {
         return open(bytes, computed, digests -> new ParallelDigests(pool, digests));
     }
 
@@ -26,8 +26,7 @@ public final class DigestingBodyStreamFactory {
 
     private static BodyStream open(
             InputStream bytes, Set<Checksum.Algorithm> computed, Function<List<Digest>, DigestPipeline> pipeline) {
-        DeclaredDigests none =
-                new DeclaredDigests(OptionalLong.empty(), new PayloadVerification.Unsigned(), null, null);
+        DeclaredDigests none = new DeclaredDigests(OptionalLong.empty(), new PayloadSigningMode.Unsigned(), null, null);
         RequiredBodyDigests digests = new RequiredBodyDigests(none, computed);
         return new DigestVerifyingStream(bytes, none, digests, pipeline.apply(digests.all()));
     }

@@ -2,7 +2,7 @@ package dev.anvil.gateway.body;
 
 import dev.anvil.model.Checksum;
 import dev.anvil.s3.http.RequestHeaders;
-import dev.anvil.signature.PayloadVerification;
+import dev.anvil.signature.PayloadSigningMode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,14 +19,14 @@ public final class FormUploadBody implements RequestBody, AutoCloseable {
     private final InputStream file;
     private final long maxLength;
     private final DeclaredDigests declared;
-    private final BlockPool pool;
+    private final BodyBufferPool pool;
     private @Nullable DigestVerifyingStream opened;
 
     /** @param fields the fields of the form, which replace the headers of a put */
-    public FormUploadBody(InputStream file, long maxLength, RequestHeaders fields, BlockPool pool) {
+    public FormUploadBody(InputStream file, long maxLength, RequestHeaders fields, BodyBufferPool pool) {
         this.file = file;
         this.maxLength = maxLength;
-        DeclaredDigests fromFields = DeclaredDigests.parse(fields, new PayloadVerification.Unsigned());
+        DeclaredDigests fromFields = DeclaredDigests.parse(fields, new PayloadSigningMode.Unsigned());
         this.declared = new DeclaredDigests(
                 OptionalLong.empty(), fromFields.verification(), fromFields.md5(), fromFields.checksum());
         this.pool = pool;

@@ -5,7 +5,7 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.RequestHeaders;
-import dev.anvil.signature.PayloadVerification;
+import dev.anvil.signature.PayloadSigningMode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -29,13 +29,14 @@ public final class HttpRequestBody implements RequestBody, AutoCloseable {
 
     private final Source source;
     private final RequestHeaders headers;
-    private final PayloadVerification verification;
-    private final BlockPool pool;
+    private final PayloadSigningMode verification;
+    private final BodyBufferPool pool;
     private @Nullable DeclaredDigests declared;
     private @Nullable DigestVerifyingStream opened;
     private @Nullable FailureTrackingInputStream forwarded;
 
-    public HttpRequestBody(Source source, RequestHeaders headers, PayloadVerification verification, BlockPool pool) {
+    public HttpRequestBody(
+            Source source, RequestHeaders headers, PayloadSigningMode verification, BodyBufferPool pool) {
         this.source = source;
         this.headers = headers;
         this.verification = verification;

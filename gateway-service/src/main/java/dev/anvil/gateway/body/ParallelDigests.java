@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class ParallelDigests implements DigestPipeline {
     static final int BLOCKS = 12;
 
-    private final BlockPool pool;
+    private final BodyBufferPool pool;
     private final List<DigestThread> threads;
     private final Semaphore freeBlocks = new Semaphore(BLOCKS);
-    private @Nullable DigestBlock currentBlock;
+    private @Nullable SharedDigestInputBuffer currentBlock;
 
-    ParallelDigests(BlockPool pool, List<Digest> digests) {
+    ParallelDigests(BodyBufferPool pool, List<Digest> digests) {
         this.pool = pool;
         List<DigestThread> started = new ArrayList<>();
         for (Digest digest : digests) {
@@ -38,7 +38,7 @@ final class ParallelDigests implements DigestPipeline {
         int position = offset;
         int remaining = length;
         while (remaining > 0) {
-            DigestBlock block = currentBlock == null ? newBlock() : currentBlock;
+            SharedDigestInputBuffer block = currentBlock == null ? newBlock() : currentBlock;
             int copied = block.fill(bytes, position, remaining);
             position += copied;
             remaining -= copied;
@@ -72,13 +72,13 @@ final class ParallelDigests implements DigestPipeline {
         }
     }
 
-    private DigestBlock newBlock() throws IOException {
+    private SharedDigestInputBuffer newBlock() throws IOException {
         try {
             freeBlocks.acquire();
         } catch (InterruptedException _) {
             throw interrupted();
         }
-        DigestBlock block = new DigestBlock(pool.acquire(), threads.size(), bytes -> {
+        SharedDigestInputBuffer block = new SharedDigestInputBuffer(pool.acquire(), threads.size(), bytes -> {
             pool.release(bytes);
             freeBlocks.release();
         });
@@ -87,7 +87,7 @@ final class ParallelDigests implements DigestPipeline {
     }
 
     private void submitBlock() throws IOException {
-        DigestBlock block = currentBlock;
+        SharedDigestInputBuffer block = currentBlock;
         if (block != null) {
             currentBlock = null;
             submit(block);

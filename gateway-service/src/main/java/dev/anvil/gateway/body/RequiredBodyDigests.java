@@ -1,7 +1,7 @@
 package dev.anvil.gateway.body;
 
 import dev.anvil.model.Checksum;
-import dev.anvil.signature.PayloadVerification;
+import dev.anvil.signature.PayloadSigningMode;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -24,10 +24,10 @@ final class RequiredBodyDigests {
         if (declaredChecksum != null) {
             add(declaredChecksum.algorithm());
         }
-        if (declared.verification() instanceof PayloadVerification.WholeHash) {
+        if (declared.verification() instanceof PayloadSigningMode.WholeHash) {
             add(Checksum.Algorithm.SHA256);
         }
-        this.chunks = declared.verification() instanceof PayloadVerification.SignedChunks signed
+        this.chunks = declared.verification() instanceof PayloadSigningMode.SignedChunks signed
                 ? new ChunkSignatureDigest(signed.verifier())
                 : null;
     }

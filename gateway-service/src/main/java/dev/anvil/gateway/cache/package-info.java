@@ -3,7 +3,7 @@
  * entry is used for a few seconds, or until the catalogue announces a change. While the global database is not
  * available, entries are used for some minutes, so that the region keeps working.
  *
- * <p>Other packages read the caches through {@code CredentialDirectory}, {@code RoleDirectory} and {@code
+ * <p>Other packages read the caches through {@code CredentialLookup}, {@code RoleLookup} and {@code
  * BucketLookup}, and report their own changes to {@code CatalogueChangeListeners}.
  */
 @NullMarked

@@ -6,7 +6,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(AnnouncementSettings.class)
+@EnableConfigurationProperties(MembershipAnnouncementSettings.class)
 class ClusterConfiguration {
     @Bean
     MembershipPlacementViewSource placementViews(MembershipLink membership) {

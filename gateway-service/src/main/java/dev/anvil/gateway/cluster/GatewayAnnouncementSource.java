@@ -20,10 +20,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class GatewayAnnouncementSource implements AnnouncementSource, ApplicationListener<GrpcServerStartedEvent> {
     private final NodeId nodeId = NodeId.create();
-    private final AnnouncementSettings settings;
+    private final MembershipAnnouncementSettings settings;
     private volatile @Nullable NodeAnnouncement announcement;
 
-    GatewayAnnouncementSource(AnnouncementSettings settings) {
+    GatewayAnnouncementSource(MembershipAnnouncementSettings settings) {
         this.settings = settings;
     }
 

@@ -10,7 +10,7 @@ import dev.anvil.blob.peer.GrpcDrivesClient;
 import dev.anvil.erasure.ErasureCoderFactory;
 import dev.anvil.gateway.cluster.MembershipDriveAddresses;
 import dev.anvil.gateway.cluster.PlacementViewSource;
-import dev.anvil.model.CatalogueStamp;
+import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.memory.MemoryArea;
@@ -46,7 +46,7 @@ class ContentConfiguration {
             MembershipLink membership,
             PlacementViewSource placement,
             BufferPool buffers,
-            Supplier<Optional<CatalogueStamp>> catalogueStamp) {
+            Supplier<Optional<CatalogueIdAndEpoch>> catalogueStamp) {
         return new GrpcDrivesClient(
                 channels,
                 new MembershipDriveAddresses(membership::current, placement),

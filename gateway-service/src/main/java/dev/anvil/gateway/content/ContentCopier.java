@@ -2,7 +2,7 @@ package dev.anvil.gateway.content;
 
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.UncommittedContent;
-import dev.anvil.gateway.body.BlockPool;
+import dev.anvil.gateway.body.BodyBufferPool;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.body.DigestingBodyStreamFactory;
 import dev.anvil.gateway.encryption.DataKey;
@@ -21,9 +21,9 @@ import org.springframework.stereotype.Component;
 public final class ContentCopier {
     private final ContentReader reader;
     private final ContentWriter writer;
-    private final BlockPool pool;
+    private final BodyBufferPool pool;
 
-    public ContentCopier(ContentReader reader, ContentWriter writer, BlockPool pool) {
+    public ContentCopier(ContentReader reader, ContentWriter writer, BodyBufferPool pool) {
         this.reader = reader;
         this.writer = writer;
         this.pool = pool;
@@ -38,7 +38,7 @@ public final class ContentCopier {
      * @param sourceKey the key that decrypts the source, or null
      * @param targetKey the key that encrypts the copy, or null
      */
-    public StoredBody copy(
+    public BodyWrittenToDrives copy(
             ObjectVersion version,
             @Nullable DataKey sourceKey,
             ByteRange range,

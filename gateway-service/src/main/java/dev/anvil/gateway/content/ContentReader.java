@@ -47,14 +47,14 @@ public final class ContentReader {
     private final BlobReader reader;
     private final ObjectCatalogue objects;
     private final DamageListener damageListener;
-    private final LongReadPins longReadPins;
+    private final LongReadBlobPinRenewer longReadPins;
     private final PlacementViewSource views;
 
     public ContentReader(
             BlobReader reader,
             ObjectCatalogue objects,
             DamageListener damageListener,
-            LongReadPins longReadPins,
+            LongReadBlobPinRenewer longReadPins,
             PlacementViewSource views) {
         this.reader = reader;
         this.objects = objects;
@@ -119,7 +119,7 @@ public final class ContentReader {
     public void read(ObjectVersion version, @Nullable DataKey key, ByteRange range, OutputStream out)
             throws IOException {
         Progress progress = new Progress(range, out);
-        try (LongReadPins.RunningRead _ = longReadPins.begin(version)) {
+        try (LongReadBlobPinRenewer.RunningRead _ = longReadPins.begin(version)) {
             for (PartLayout part : version.parts()) {
                 read(part, key, progress);
             }
@@ -140,7 +140,7 @@ public final class ContentReader {
 
     /** Returns the range of the version as a stream, which is read ahead. Closing the stream ends the read. */
     public InputStream open(ObjectVersion version, @Nullable DataKey key, ByteRange range) {
-        return BlockPipe.start(out -> read(version, key, range, out));
+        return OutputToInputStreamPipe.start(out -> read(version, key, range, out));
     }
 
     private List<PartLayout> layouts(ObjectBlobOffsets later, int from) {

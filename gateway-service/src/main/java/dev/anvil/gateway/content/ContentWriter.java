@@ -43,7 +43,7 @@ public final class ContentWriter {
     }
 
     /** Writes the whole body and verifies its digests. The body is encrypted if {@code dataKey} is not null. */
-    public StoredBody write(BodyStream body, @Nullable NewObjectDataKey dataKey) throws IOException {
+    public BodyWrittenToDrives write(BodyStream body, @Nullable NewObjectDataKey dataKey) throws IOException {
         PushbackInputStream bytes = new PushbackInputStream(
                 new LimitedInputStream(
                         body,
@@ -53,7 +53,7 @@ public final class ContentWriter {
                 1);
         int first = bytes.read();
         if (first < 0) {
-            return new StoredBody(body.digests(), null, dataKey);
+            return new BodyWrittenToDrives(body.digests(), null, dataKey);
         }
         bytes.unread(first);
         BlobLayout layout = write(bytes, dataKey);
@@ -65,7 +65,7 @@ public final class ContentWriter {
                 throw new IllegalStateException(
                         "content of " + digests.length() + " bytes was stored as " + layout.length() + " bytes");
             }
-            return new StoredBody(digests, layout, dataKey);
+            return new BodyWrittenToDrives(digests, layout, dataKey);
         } catch (RuntimeException e) {
             writer.discard(layout);
             throw e;

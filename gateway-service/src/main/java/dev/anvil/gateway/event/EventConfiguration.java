@@ -19,17 +19,21 @@ class EventConfiguration {
 
     @Bean
     StoredSettingSchema<?> webhookSettingType() {
-        return Webhooks.TYPE;
+        return WebhookRegistry.TYPE;
     }
 
     @Bean
-    Webhooks webhooks(EventSettings settings, StoredSettingCache stored) {
-        return new Webhooks(settings.webhooks(), stored);
+    WebhookRegistry webhooks(EventSettings settings, StoredSettingCache stored) {
+        return new WebhookRegistry(settings.webhooks(), stored);
     }
 
     @Bean
     BackgroundTask events(
-            EventQueue queue, EventSettings settings, Webhooks webhooks, RegionName region, MeterRegistry meters) {
+            EventQueue queue,
+            EventSettings settings,
+            WebhookRegistry webhooks,
+            RegionName region,
+            MeterRegistry meters) {
         HttpClient http = HttpClient.newBuilder()
                 .connectTimeout(CONNECT_TIMEOUT)
                 .sslContext(new TrustedAuthorities("ANVIL_EVENTS_CA", settings.ca()).context())

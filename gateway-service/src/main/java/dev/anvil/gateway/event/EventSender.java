@@ -47,7 +47,7 @@ final class EventSender implements BackgroundTask.Work {
 
     private final EventQueue queue;
     private final EventRecordWriter records;
-    private final Webhooks webhooks;
+    private final WebhookRegistry webhooks;
     private final LeasedQueueConsumer<ObjectEvent> work;
     private final HttpClient http;
     private final MeterRegistry meters;
@@ -56,7 +56,12 @@ final class EventSender implements BackgroundTask.Work {
     /** The webhooks whose last request failed. */
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
-    EventSender(EventQueue queue, EventRecordWriter records, Webhooks webhooks, HttpClient http, MeterRegistry meters) {
+    EventSender(
+            EventQueue queue,
+            EventRecordWriter records,
+            WebhookRegistry webhooks,
+            HttpClient http,
+            MeterRegistry meters) {
         this.queue = queue;
         this.records = records;
         this.webhooks = webhooks;

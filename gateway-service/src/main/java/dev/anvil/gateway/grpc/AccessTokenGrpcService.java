@@ -10,7 +10,7 @@ import dev.anvil.api.v1.GetIdentityResponse;
 import dev.anvil.api.v1.ListAllowedActionsRequest;
 import dev.anvil.api.v1.ListAllowedActionsResponse;
 import dev.anvil.gateway.auth.AccessKeyResolver;
-import dev.anvil.gateway.cache.CredentialDirectory;
+import dev.anvil.gateway.cache.CredentialLookup;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -29,10 +29,10 @@ final class AccessTokenGrpcService extends AuthServiceImplBase {
     private static final int MAX_ACTIONS = 200;
 
     private final JwtAccessTokenCodec tokens;
-    private final CredentialDirectory credentials;
+    private final CredentialLookup credentials;
     private final AccessKeyResolver keys;
 
-    AccessTokenGrpcService(JwtAccessTokenCodec tokens, CredentialDirectory credentials, AccessKeyResolver keys) {
+    AccessTokenGrpcService(JwtAccessTokenCodec tokens, CredentialLookup credentials, AccessKeyResolver keys) {
         this.tokens = tokens;
         this.credentials = credentials;
         this.keys = keys;

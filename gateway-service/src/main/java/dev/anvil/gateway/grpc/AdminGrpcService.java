@@ -35,7 +35,7 @@ import dev.anvil.metadata.v1.PutReplicationRequest;
 import dev.anvil.metadata.v1.Replication;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.BucketName;
-import dev.anvil.policy.PublicReadPolicy;
+import dev.anvil.policy.PublicReadPolicyEditor;
 import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
@@ -61,7 +61,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private final BiFunction<dev.anvil.catalogue.bucket.Bucket, ReplicationTarget, ReplicationTarget> targetPreparer;
     private final DamagedBlobFinder damagedBlobFinder;
     private final OrphanedShardFinder orphanedShardFinder;
-    private final NodeStateChanger nodes;
+    private final NodeDrainAndRemovalHandler nodes;
 
     /** See {@link AdministratorIamExecutor#execute}. */
     interface IamExecutor {
@@ -86,7 +86,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         this.identityImporter = identityImporter;
         this.settings = settings;
         this.targetPreparer = targetPreparer;
-        this.nodes = new NodeStateChanger(backends);
+        this.nodes = new NodeDrainAndRemovalHandler(backends);
         this.backends = backends;
         this.changes = changes;
     }
@@ -301,7 +301,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
 
     private Bucket setPublicAccess(SetBucketPublicAccessRequest request) {
         Bucket bucket = bucket(request.getName());
-        String policy = PublicReadPolicy.change(
+        String policy = PublicReadPolicyEditor.change(
                 bucket.getSettingsMap().get(BucketSetting.POLICY.documentName()),
                 new BucketName(bucket.getName()),
                 request.getPublic());

@@ -34,7 +34,7 @@ record ApiCaller(
         AdminRole adminRole,
         List<AppPolicy> grants,
         List<AppPolicy> scopes,
-        @Nullable ScopedCaller scoped,
+        @Nullable TokenScopeLimitedCaller scoped,
         AccessKeyResolver keys,
         ConditionContext conditionKeys) {
     static final Context.Key<ApiCaller> KEY = Context.key("anvil-caller");
@@ -71,8 +71,9 @@ record ApiCaller(
         return new ApiCaller(app, accessKeyId, role, List.of(), scopes, scoped(app, scopes, keys), keys, conditionKeys);
     }
 
-    private static @Nullable ScopedCaller scoped(Caller.App app, List<AppPolicy> scopes, AccessKeyResolver keys) {
-        return scopes.isEmpty() ? null : new ScopedCaller(app, scopes, keys);
+    private static @Nullable TokenScopeLimitedCaller scoped(
+            Caller.App app, List<AppPolicy> scopes, AccessKeyResolver keys) {
+        return scopes.isEmpty() ? null : new TokenScopeLimitedCaller(app, scopes, keys);
     }
 
     /** Returns the caller for the audit log. */

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.grpc;
 
 import dev.anvil.catalogue.ObjectCatalogue;
+import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.GrpcCallSizeLimits;
 import dev.anvil.gateway.admission.QuotaGuard;
-import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
@@ -49,7 +49,7 @@ class ApiConfiguration {
 
     @Bean
     ServerBuilderCustomizer<NettyServerBuilder> uploadRateTracerCustomizer() {
-        return builder -> builder.addStreamTracerFactory(UploadRateTracer.FACTORY);
+        return builder -> builder.addStreamTracerFactory(SlowUploadStreamTracer.FACTORY);
     }
 
     @Bean(destroyMethod = "close")
@@ -92,7 +92,7 @@ class ApiConfiguration {
     }
 
     @Bean
-    ObjectUpload.QuotaCheck grpcQuotaCheck(QuotaGuard quotas) {
+    GrpcPutObjectHandler.QuotaCheck grpcQuotaCheck(QuotaGuard quotas) {
         return quotas::admit;
     }
 
@@ -102,11 +102,11 @@ class ApiConfiguration {
             StaleBucketRetry retry,
             ObjectCatalogue objects,
             ObjectLookup lookup,
-            ObjectUpload upload,
-            MultipartUploads multipartUploads,
-            ObjectCopier copier,
-            ObjectDownload download,
-            RequestAdmission admission) {
+            GrpcPutObjectHandler upload,
+            GrpcMultipartUploadHandler multipartUploads,
+            GrpcCopyObjectHandler copier,
+            GrpcGetObjectHandler download,
+            FairRequestMemoryLimiter admission) {
         ObjectGrpcService service = new ObjectGrpcService(
                 buckets, retry, objects, lookup, upload, multipartUploads, copier, download, admission);
         return () -> PutObjectRequestMarshaller.in(service.bindService());

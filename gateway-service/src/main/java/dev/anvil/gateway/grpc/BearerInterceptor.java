@@ -6,7 +6,7 @@ import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.gateway.admission.AppRateLimiter;
 import dev.anvil.gateway.admission.GrpcCallMemoryLimiter;
 import dev.anvil.gateway.auth.AccessKeyResolver;
-import dev.anvil.gateway.cache.CredentialDirectory;
+import dev.anvil.gateway.cache.CredentialLookup;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.http.ClientAddressResolver;
 import dev.anvil.model.AppPolicy;
@@ -41,7 +41,7 @@ final class BearerInterceptor implements ServerInterceptor {
             AuthServiceGrpc.getGetAccessTokenMethod().getFullMethodName();
 
     private final JwtAccessTokenCodec tokens;
-    private final CredentialDirectory credentials;
+    private final CredentialLookup credentials;
     private final AccessKeyResolver keys;
     private final AppRateLimiter rateLimiter;
     private final ClientAddressResolver clients;
@@ -49,7 +49,7 @@ final class BearerInterceptor implements ServerInterceptor {
 
     BearerInterceptor(
             JwtAccessTokenCodec tokens,
-            CredentialDirectory credentials,
+            CredentialLookup credentials,
             AccessKeyResolver keys,
             AppRateLimiter rateLimiter,
             ClientAddressResolver clients,
@@ -70,7 +70,7 @@ final class BearerInterceptor implements ServerInterceptor {
         }
         try {
             ApiCaller caller = authenticate(
-                    headers.get(AUTHORIZATION), CallConditionKeys.of(call, headers, clients, clock.instant()));
+                    headers.get(AUTHORIZATION), GrpcCallConditionKeys.of(call, headers, clients, clock.instant()));
             if (!GrpcCallMemoryLimiter.tokenVerified()) {
                 throw slowDown("too many open calls: try again later");
             }

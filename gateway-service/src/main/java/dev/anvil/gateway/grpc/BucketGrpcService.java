@@ -30,7 +30,7 @@ import dev.anvil.gateway.s3.header.PageTokenCodec;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.RegionName;
-import dev.anvil.policy.PublicReadPolicy;
+import dev.anvil.policy.PublicReadPolicyEditor;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.stub.StreamObserver;
@@ -120,7 +120,7 @@ final class BucketGrpcService extends BucketServiceImplBase {
                         bucket.name(),
                         bucket.tenant(),
                         BucketSetting.POLICY,
-                        PublicReadPolicy.change(policy, bucket.name(), request.getPublic()),
+                        PublicReadPolicyEditor.change(policy, bucket.name(), request.getPublic()),
                         ApiCaller.current().description());
             } finally {
                 changes.bucketChanged(bucket.name());

@@ -163,7 +163,7 @@ final class GrpcUploadInputStream extends BulkInputStream {
         transfer.startWait();
         try {
             Event event = events.poll(RECEIVE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            // UploadRateTracer has counted the bytes.
+            // SlowUploadStreamTracer has counted the bytes.
             transfer.endWait(0);
             if (transfer.isTooSlow()) {
                 throw ServiceFailure.invalid("the client sends the upload too slowly");

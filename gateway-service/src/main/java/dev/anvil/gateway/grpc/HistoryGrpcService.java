@@ -7,12 +7,12 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
 import org.springframework.stereotype.Component;
 
-/** Serves the {@link HistoryMethods} by gRPC. */
+/** Serves the {@link AuthorizingHistoryApi} by gRPC. */
 @Component
 final class HistoryGrpcService implements BindableService, HistoryServiceGrpc.AsyncService {
-    private final HistoryMethods methods;
+    private final AuthorizingHistoryApi methods;
 
-    HistoryGrpcService(HistoryMethods methods) {
+    HistoryGrpcService(AuthorizingHistoryApi methods) {
         this.methods = methods;
     }
 
@@ -25,7 +25,7 @@ final class HistoryGrpcService implements BindableService, HistoryServiceGrpc.As
     }
 
     private static <Q extends Message, A extends Message> void add(
-            ServerServiceDefinition.Builder service, HistoryMethods.Method<Q, A> method) {
+            ServerServiceDefinition.Builder service, AuthorizingHistoryApi.Method<Q, A> method) {
         service.addMethod(
                 method.descriptor(),
                 ServerCalls.asyncUnaryCall((request, observer) ->

@@ -25,7 +25,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Serves the {@link HistoryMethods} on the port of S3: {@code POST /BUCKET?anvil-history=METHOD} with JSON. */
+/** Serves the {@link AuthorizingHistoryApi} on the port of S3: {@code POST /BUCKET?anvil-history=METHOD} with JSON. */
 @Component
 final class HistoryHttpApi implements S3OperationProvider {
     /** The longest request has a prefix and a page token. */
@@ -34,10 +34,10 @@ final class HistoryHttpApi implements S3OperationProvider {
     private static final Set<String> ON_ACCOUNT = Set.of("ListDeletedBuckets", "UndeleteBucket");
     private static final JsonFormat.Printer PRINTER = JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
 
-    private final HistoryMethods methods;
+    private final AuthorizingHistoryApi methods;
     private final AccessKeyResolver keys;
 
-    HistoryHttpApi(HistoryMethods methods, AccessKeyResolver keys) {
+    HistoryHttpApi(AuthorizingHistoryApi methods, AccessKeyResolver keys) {
         this.methods = methods;
         this.keys = keys;
     }
@@ -58,7 +58,7 @@ final class HistoryHttpApi implements S3OperationProvider {
                     "This API needs AWS4-HMAC-SHA256 in the header Authorization, which can cover the method and the body.");
         }
         String name = context.parameter("anvil-history").orElse("");
-        HistoryMethods.Method<?, ?> method =
+        AuthorizingHistoryApi.Method<?, ?> method =
                 methods.find(name).orElseThrow(() -> invalid("The history API has no method '" + name + "'."));
         if (ON_ACCOUNT.contains(name) != (bucket == null)) {
             throw invalid(name + " must be sent to the path " + (bucket == null ? "of a bucket." : "/."));
@@ -76,7 +76,7 @@ final class HistoryHttpApi implements S3OperationProvider {
         }
     }
 
-    private static Message parse(HistoryMethods.Method<?, ?> method, byte[] body, @Nullable BucketName bucket) {
+    private static Message parse(AuthorizingHistoryApi.Method<?, ?> method, byte[] body, @Nullable BucketName bucket) {
         Message.Builder request = method.emptyRequest().toBuilder();
         String json = new String(body, StandardCharsets.UTF_8);
         try {
@@ -97,7 +97,7 @@ final class HistoryHttpApi implements S3OperationProvider {
 
     /** Has the condition keys of a gRPC call, so that both APIs decide alike. */
     private ApiCaller callerOf(S3RequestContext context) {
-        ConditionContext conditionKeys = new CallConditionKeys(
+        ConditionContext conditionKeys = new GrpcCallConditionKeys(
                 new ConnectionConditionKeys(
                         context.origin().clientAddress(), context.origin().scheme(), context.received()),
                 context.headers().all("user-agent"));

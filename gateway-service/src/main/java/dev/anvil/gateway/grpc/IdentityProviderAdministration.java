@@ -6,8 +6,8 @@ import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
 import dev.anvil.admin.v1.DeleteIdentityProviderResponse;
 import dev.anvil.admin.v1.ListIdentityProvidersRequest;
 import dev.anvil.admin.v1.ListIdentityProvidersResponse;
+import dev.anvil.gateway.identityprovider.IdentityProviderStatus;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
-import dev.anvil.gateway.identityprovider.ProviderReport;
 import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.s3.xml.XmlReader;
 import java.nio.charset.StandardCharsets;
@@ -26,11 +26,11 @@ final class IdentityProviderAdministration {
     }
 
     ListIdentityProvidersResponse list(ListIdentityProvidersRequest request, AdminBackendClients backends) {
-        List<ProviderReport> reports = request.getTenant().isEmpty()
+        List<IdentityProviderStatus> reports = request.getTenant().isEmpty()
                 ? diagnostics.checkSignInProviders()
                 : diagnostics.checkAccountProviders(arns(request.getTenant(), backends));
         ListIdentityProvidersResponse.Builder response = ListIdentityProvidersResponse.newBuilder();
-        for (ProviderReport report : reports) {
+        for (IdentityProviderStatus report : reports) {
             response.addProvidersBuilder()
                     .setName(report.name())
                     .setUrl(report.url())

@@ -24,13 +24,13 @@ import dev.anvil.api.v1.PutObjectResponse;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCatalogue;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.catalogue.listing.ObjectPage;
 import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.catalogue.listing.VersionQuery;
-import dev.anvil.gateway.admission.RequestAdmission;
+import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.s3.StaleBucketRetry;
@@ -46,22 +46,22 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
     private final StaleBucketRetry retry;
     private final ObjectCatalogue objects;
     private final ObjectLookup lookup;
-    private final ObjectUpload upload;
-    private final MultipartUploads multipartUploads;
-    private final ObjectCopier copier;
-    private final ObjectDownload download;
-    private final RequestAdmission admission;
+    private final GrpcPutObjectHandler upload;
+    private final GrpcMultipartUploadHandler multipartUploads;
+    private final GrpcCopyObjectHandler copier;
+    private final GrpcGetObjectHandler download;
+    private final FairRequestMemoryLimiter admission;
 
     ObjectGrpcService(
             AuthorizingBucketLookup buckets,
             StaleBucketRetry retry,
             ObjectCatalogue objects,
             ObjectLookup lookup,
-            ObjectUpload upload,
-            MultipartUploads multipartUploads,
-            ObjectCopier copier,
-            ObjectDownload download,
-            RequestAdmission admission) {
+            GrpcPutObjectHandler upload,
+            GrpcMultipartUploadHandler multipartUploads,
+            GrpcCopyObjectHandler copier,
+            GrpcGetObjectHandler download,
+            FairRequestMemoryLimiter admission) {
         this.buckets = buckets;
         this.retry = retry;
         this.objects = objects;
@@ -75,12 +75,13 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
 
     @Override
     public StreamObserver<PutObjectRequest> putObject(StreamObserver<PutObjectResponse> observer) {
-        return new UploadStream((ServerCallStreamObserver<PutObjectResponse>) observer, upload, admission);
+        return new GrpcUploadStreamObserver((ServerCallStreamObserver<PutObjectResponse>) observer, upload, admission);
     }
 
     @Override
     public void getObject(GetObjectRequest request, StreamObserver<GetObjectResponse> observer) {
-        new DownloadStream((ServerCallStreamObserver<GetObjectResponse>) observer, admission).send(request, download);
+        new GrpcDownloadSender((ServerCallStreamObserver<GetObjectResponse>) observer, admission)
+                .send(request, download);
     }
 
     @Override
@@ -113,7 +114,7 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
             DeletionRequest deletion = new DeletionRequest(
                     target.key(),
                     request.hasVersionId() ? VersionParameter.parse(request.getVersionId()) : null,
-                    Preconditions.onTag(request.hasIfMatch() ? request.getIfMatch() : null, null));
+                    WritePreconditions.onTag(request.hasIfMatch() ? request.getIfMatch() : null, null));
             DeletionSucceeded deleted = retry.call(target.bucket(), bucket -> objects.delete(bucket.id(), deletion));
             return DeleteObjectResponse.newBuilder()
                     .setVersionId(
@@ -129,7 +130,7 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
         GrpcResponses.respond(observer, () -> {
             // The data must be copied if source and target are encrypted differently.
             ApiCaller caller = ApiCaller.current();
-            try (RequestAdmission.Place _ =
+            try (FairRequestMemoryLimiter.Place _ =
                     admission.enter(caller.app().id(), admission.transfer(SlowTransferDetector.Connection.NONE))) {
                 return copier.copy(caller, request);
             }

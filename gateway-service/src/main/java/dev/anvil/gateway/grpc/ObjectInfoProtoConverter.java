@@ -6,7 +6,7 @@ import dev.anvil.api.v1.ObjectInfo;
 import dev.anvil.api.v1.ObjectVersionSummary;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectHeader;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.listing.CommonPrefix;
 import dev.anvil.catalogue.listing.ListEntry;
 import dev.anvil.catalogue.listing.ObjectPage;
@@ -20,7 +20,7 @@ final class ObjectInfoProtoConverter {
 
     static ObjectInfo of(ObjectVersion version) {
         ObjectAttributes attributes = version.attributes();
-        String contentType = attributes.header(ObjectHeader.CONTENT_TYPE);
+        String contentType = attributes.header(StoredHttpHeader.CONTENT_TYPE);
         return ObjectInfo.newBuilder()
                 .setKey(version.key().value())
                 .setContentType(contentType == null ? "" : contentType)

@@ -8,7 +8,7 @@ import dev.anvil.gateway.auth.AuthorizationDecision;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
-import dev.anvil.gateway.cache.CredentialDirectory;
+import dev.anvil.gateway.cache.CredentialLookup;
 import dev.anvil.gateway.iam.PolicySimulator;
 import dev.anvil.gateway.iam.PolicySimulator.SimulationRequest;
 import dev.anvil.gateway.iam.PolicySimulator.SimulationResult;
@@ -24,11 +24,11 @@ import org.springframework.stereotype.Component;
 /** Explains to administrators whether an app may execute an action. */
 @Component
 final class PolicyExplainer {
-    private final CredentialDirectory credentials;
+    private final CredentialLookup credentials;
     private final AccessKeyResolver keys;
     private final PolicySimulator simulator;
 
-    PolicyExplainer(CredentialDirectory credentials, AccessKeyResolver keys, PolicySimulator simulator) {
+    PolicyExplainer(CredentialLookup credentials, AccessKeyResolver keys, PolicySimulator simulator) {
         this.credentials = credentials;
         this.keys = keys;
         this.simulator = simulator;

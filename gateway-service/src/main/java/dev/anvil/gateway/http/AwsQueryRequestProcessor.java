@@ -6,7 +6,7 @@ import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.xml.XmlWriter;
 import dev.anvil.signature.Authenticator;
 import java.nio.charset.StandardCharsets;
@@ -26,14 +26,14 @@ final class AwsQueryRequestProcessor {
     private static final String FORM_TYPE = "application/x-www-form-urlencoded";
 
     private final List<AwsQueryApi> apis;
-    private final SignedBodyReader bodies;
+    private final NonS3RequestAuthenticator bodies;
     private final RequestTargetResolver addressing;
     private final InstantSource clock;
     private final BooleanSupplier stopping;
 
     AwsQueryRequestProcessor(
             List<AwsQueryApi> apis,
-            SignedBodyReader bodies,
+            NonS3RequestAuthenticator bodies,
             RequestTargetResolver addressing,
             InstantSource clock,
             BooleanSupplier stopping) {
@@ -87,7 +87,7 @@ final class AwsQueryRequestProcessor {
 
     private AwsQueryRequest readRequest(
             IncomingRequest incoming, HttpRequestState state, HttpRequestBody.Source source) {
-        SignedBodyReader.SignedBody form = bodies.read(incoming, state, source);
+        NonS3RequestAuthenticator.SignedBody form = bodies.read(incoming, state, source);
         Map<String, String> parameters = parseForm(form.content());
         parameters.remove("Version");
         String action = parameters.remove("Action");
@@ -106,8 +106,8 @@ final class AwsQueryRequestProcessor {
             throw AwsQueryException.validation("The request has more than " + MAX_PARAMETERS + " parameters.");
         }
         Map<String, String> parameters = new HashMap<>();
-        for (Parameters.Parameter pair :
-                Parameters.parse(new String(form, StandardCharsets.UTF_8)).all()) {
+        for (QueryParameters.Parameter pair :
+                QueryParameters.parse(new String(form, StandardCharsets.UTF_8)).all()) {
             if (parameters.put(pair.name(), pair.value()) != null) {
                 throw AwsQueryException.validation("The request has more than one parameter " + pair.name() + ".");
             }

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.admission.RequestAdmission;
+import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.s3.ErrorResponseXml;
@@ -33,11 +33,11 @@ final class GatewayServlet extends HttpServlet {
     private final transient MinioAdminRequestProcessor minioAdminProcessor;
     private final transient WebsiteRequestProcessor websiteProcessor;
     private final transient HealthCheckHandler healthPage;
-    private final transient RequestIds ids;
+    private final transient RequestIdGenerator ids;
     private final transient AccessLogAndMetricsRecorder recorder;
     private final transient ClientAddressResolver clients;
     private final transient BooleanSupplier stopping;
-    private final transient RequestAdmission admission;
+    private final transient FairRequestMemoryLimiter admission;
 
     GatewayServlet(
             S3RequestProcessor s3Processor,
@@ -45,11 +45,11 @@ final class GatewayServlet extends HttpServlet {
             MinioAdminRequestProcessor minioAdminProcessor,
             WebsiteRequestProcessor websiteProcessor,
             HealthCheckHandler healthPage,
-            RequestIds ids,
+            RequestIdGenerator ids,
             AccessLogAndMetricsRecorder recorder,
             ClientAddressResolver clients,
             BooleanSupplier stopping,
-            RequestAdmission admission) {
+            FairRequestMemoryLimiter admission) {
         this.s3Processor = s3Processor;
         this.queryProcessor = queryProcessor;
         this.minioAdminProcessor = minioAdminProcessor;

@@ -1,11 +1,11 @@
 package dev.anvil.gateway.http;
 
 import dev.anvil.gateway.admission.AppRateLimiter;
+import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.MinRate;
-import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.body.BlockPool;
+import dev.anvil.gateway.body.BodyBufferPool;
 import dev.anvil.gateway.region.ForwardedRequestLimit;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.membership.ClusterView;
@@ -38,7 +38,7 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(HttpSettings.class)
-@Import(BlockPool.class)
+@Import(BodyBufferPool.class)
 class HttpConfiguration {
     private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(10);
 
@@ -93,25 +93,26 @@ class HttpConfiguration {
     }
 
     @Bean
-    RequestAdmission requestAdmission(
+    FairRequestMemoryLimiter requestAdmission(
             HttpSettings settings, ConcurrencyLimits limits, MemoryBudget memory, MeterRegistry meters) {
-        RequestAdmission admission = new RequestAdmission(limits.requests(), ADMISSION_TIMEOUT, settings.minRate());
+        FairRequestMemoryLimiter admission =
+                new FairRequestMemoryLimiter(limits.requests(), ADMISSION_TIMEOUT, settings.minRate());
         memory.open("requests", MemoryArea.HEAP, limits.requests() * ConcurrencyLimits.REQUEST_BYTES)
                 .countOutside(() -> admission.placesInUse() * ConcurrencyLimits.REQUEST_BYTES);
-        Gauge.builder("anvil.s3.requests.served", admission, RequestAdmission::placesInUse)
+        Gauge.builder("anvil.s3.requests.served", admission, FairRequestMemoryLimiter::placesInUse)
                 .description("S3 requests and gRPC transfers in progress")
                 .register(meters);
-        Gauge.builder("anvil.s3.requests.waiting", admission, RequestAdmission::waiting)
+        Gauge.builder("anvil.s3.requests.waiting", admission, FairRequestMemoryLimiter::waiting)
                 .description("S3 requests and gRPC transfers that wait because the limit is reached")
                 .register(meters);
-        Gauge.builder("anvil.s3.requests.limit", admission, RequestAdmission::limit)
+        Gauge.builder("anvil.s3.requests.limit", admission, FairRequestMemoryLimiter::limit)
                 .description("The maximum number of S3 requests and gRPC transfers at the same time")
                 .register(meters);
         return admission;
     }
 
     @Bean
-    ReadinessCondition requestAdmissionReadiness(RequestAdmission admission) {
+    ReadinessCondition requestAdmissionReadiness(FairRequestMemoryLimiter admission) {
         return admission::problem;
     }
 

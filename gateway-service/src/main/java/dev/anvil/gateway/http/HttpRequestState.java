@@ -3,7 +3,7 @@ package dev.anvil.gateway.http;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
 import dev.anvil.gateway.accesslog.RecentRequest;
-import dev.anvil.gateway.admission.RequestAdmission;
+import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.Denial;
@@ -25,7 +25,7 @@ final class HttpRequestState implements AutoCloseable {
     private final String client;
     private final long startNanos;
     private final SlowTransferDetector transfer;
-    private RequestAdmission.@Nullable Place place;
+    private FairRequestMemoryLimiter.@Nullable Place place;
     private @Nullable HttpRequestBody body;
     private @Nullable Caller caller;
     private @Nullable S3Request request;
@@ -63,7 +63,7 @@ final class HttpRequestState implements AutoCloseable {
     }
 
     /** Waits for admission, after releasing an earlier one. {@link #close} releases it. */
-    void awaitAdmission(RequestAdmission admission, Caller requester) {
+    void awaitAdmission(FairRequestMemoryLimiter admission, Caller requester) {
         if (place != null) {
             place.close();
             place = null;

@@ -1,10 +1,10 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.region.ForwardSignature;
-import dev.anvil.gateway.region.ForwardedOrigin;
+import dev.anvil.gateway.region.ForwardedClientOrigin;
+import dev.anvil.gateway.region.ForwardedRequestSigner;
 import dev.anvil.gateway.s3.RequestOrigin;
 import dev.anvil.model.RegionName;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** The values of a request, which are read from the servlet API once. */
 record IncomingRequest(
-        String method, String rawPath, Parameters parameters, RequestHeaders headers, RequestOrigin origin) {
+        String method, String rawPath, QueryParameters parameters, RequestHeaders headers, RequestOrigin origin) {
     static IncomingRequest of(HttpServletRequest request, String scheme, String client, RegionName region) {
         Map<String, List<String>> fields = new LinkedHashMap<>();
         for (Enumeration<String> names = request.getHeaderNames(); names.hasMoreElements(); ) {
@@ -32,18 +32,18 @@ record IncomingRequest(
         return new IncomingRequest(
                 request.getMethod(),
                 path,
-                Parameters.parse(request.getQueryString()),
+                QueryParameters.parse(request.getQueryString()),
                 headers,
                 new RequestOrigin(scheme, host, path, client, region, false));
     }
 
     /** Returns the request as it reached the gateway that forwarded it. */
-    IncomingRequest withOrigin(ForwardedOrigin forwarded) {
+    IncomingRequest withOrigin(ForwardedClientOrigin forwarded) {
         return new IncomingRequest(
                 method,
                 rawPath,
                 parameters,
-                headers.withoutPrefix(ForwardSignature.PREFIX).with(Map.of("host", forwarded.host())),
+                headers.withoutPrefix(ForwardedRequestSigner.PREFIX).with(Map.of("host", forwarded.host())),
                 new RequestOrigin(
                         forwarded.scheme(), forwarded.host(), rawPath, forwarded.client(), forwarded.region(), true));
     }
@@ -64,8 +64,8 @@ record IncomingRequest(
                         origin.forwarded()));
     }
 
-    ForwardSignature.SignedParts signedParts() {
-        return new ForwardSignature.SignedParts(method, rawPath, parameters, headers);
+    ForwardedRequestSigner.SignedParts signedParts() {
+        return new ForwardedRequestSigner.SignedParts(method, rawPath, parameters, headers);
     }
 
     /** Returns whether the request contains a signature, valid or not. */

@@ -22,13 +22,16 @@ final class MinioAdminRequestProcessor {
     private static final Pattern VERSION = Pattern.compile("^/minio/(admin/v[34]/)?");
 
     private final @Nullable MinioAdminApi api;
-    private final SignedBodyReader bodies;
+    private final NonS3RequestAuthenticator bodies;
     private final InstantSource clock;
     private final BooleanSupplier stopping;
 
     /** @param api null if this gateway does not offer administration */
     MinioAdminRequestProcessor(
-            @Nullable MinioAdminApi api, SignedBodyReader bodies, InstantSource clock, BooleanSupplier stopping) {
+            @Nullable MinioAdminApi api,
+            NonS3RequestAuthenticator bodies,
+            InstantSource clock,
+            BooleanSupplier stopping) {
         this.api = api;
         this.bodies = bodies;
         this.clock = clock;
@@ -48,7 +51,7 @@ final class MinioAdminRequestProcessor {
             if (api == null) {
                 throw MinioAdminException.disabled();
             }
-            SignedBodyReader.SignedBody body = bodies.read(incoming, state, source);
+            NonS3RequestAuthenticator.SignedBody body = bodies.read(incoming, state, source);
             String operation = incoming.method() + " "
                     + VERSION.matcher(incoming.rawPath()).replaceFirst("");
             if (api.supports(operation)) {

@@ -2,13 +2,13 @@ package dev.anvil.gateway.http;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.admission.AppRateLimiter;
-import dev.anvil.gateway.admission.RequestAdmission;
+import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.body.BlockPool;
+import dev.anvil.gateway.body.BodyBufferPool;
 import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.cache.BucketLookup;
-import dev.anvil.gateway.region.ForwardSignature;
-import dev.anvil.gateway.region.ForwardedOrigin;
+import dev.anvil.gateway.region.ForwardedClientOrigin;
+import dev.anvil.gateway.region.ForwardedRequestSigner;
 import dev.anvil.gateway.s3.Dispatcher;
 import dev.anvil.gateway.s3.OperationRouter;
 import dev.anvil.gateway.s3.PointInTimeBucket;
@@ -25,7 +25,7 @@ import dev.anvil.s3.http.RequestHeaders;
 import dev.anvil.signature.AuthenticatedRequest;
 import dev.anvil.signature.Authenticator;
 import dev.anvil.signature.CredentialScopeCheck;
-import dev.anvil.signature.PayloadVerification;
+import dev.anvil.signature.PayloadSigningMode;
 import dev.anvil.signature.SignedRequest;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -36,27 +36,27 @@ import org.springframework.stereotype.Component;
 @Component
 final class S3RequestProcessor {
     private final RegionName region;
-    private final ForwardSignature forwardSignature;
+    private final ForwardedRequestSigner forwardSignature;
     private final Authenticator<Caller.App> authenticator;
     private final Dispatcher dispatcher;
-    private final RequestAdmission admission;
+    private final FairRequestMemoryLimiter admission;
     private final AppRateLimiter rateLimiter;
     private final RequestTargetResolver addressing;
     private final BucketLookup buckets;
     private final CorsHeaders cors;
-    private final BlockPool blocks;
+    private final BodyBufferPool blocks;
     private final InstantSource clock;
 
     S3RequestProcessor(
             RegionName region,
-            ForwardSignature forwardSignature,
+            ForwardedRequestSigner forwardSignature,
             Authenticator<Caller.App> authenticator,
             Dispatcher dispatcher,
-            RequestAdmission admission,
+            FairRequestMemoryLimiter admission,
             AppRateLimiter rateLimiter,
             RequestTargetResolver addressing,
             BucketLookup buckets,
-            BlockPool blocks,
+            BodyBufferPool blocks,
             InstantSource clock) {
         this.region = region;
         this.forwardSignature = forwardSignature;
@@ -77,7 +77,7 @@ final class S3RequestProcessor {
 
     S3Response process(IncomingRequest received, HttpRequestState state, HttpRequestBody.Source source)
             throws IOException {
-        Optional<ForwardedOrigin> forwarded = forwardSignature.originOf(received.signedParts(), region);
+        Optional<ForwardedClientOrigin> forwarded = forwardSignature.originOf(received.signedParts(), region);
         return forwarded.isEmpty()
                 ? process(received, addressing, state, source)
                 : process(
@@ -156,7 +156,7 @@ final class S3RequestProcessor {
     /** Browsers send the preflight request with the presigned URL, whose signature is for another method. */
     private AuthenticatedRequest<Caller.App> authenticate(IncomingRequest incoming, RequestTargetResolver addressing) {
         return incoming.method().equals(Method.OPTIONS.name())
-                ? new AuthenticatedRequest<>(null, new PayloadVerification.Unsigned(), incoming.headers(), false)
+                ? new AuthenticatedRequest<>(null, new PayloadSigningMode.Unsigned(), incoming.headers(), false)
                 : authenticator.authenticate(
                         new SignedRequest(
                                 incoming.method(),

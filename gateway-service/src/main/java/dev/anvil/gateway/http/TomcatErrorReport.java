@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class TomcatErrorReport extends ErrorReportValve {
     private static final int MIN_ERROR_STATUS = 400;
 
-    private final transient RequestIds ids = new RequestIds(new SecureRandom());
+    private final transient RequestIdGenerator ids = new RequestIdGenerator(new SecureRandom());
 
     @Override
     protected void report(Request request, Response response, @Nullable Throwable failure) {

@@ -1,11 +1,11 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.admission.RequestAdmission;
+import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.body.BlockPool;
+import dev.anvil.gateway.body.BodyBufferPool;
 import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.cache.BucketLookup;
-import dev.anvil.gateway.region.ForwardSignature;
+import dev.anvil.gateway.region.ForwardedRequestSigner;
 import dev.anvil.gateway.s3.Dispatcher;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3RequestContext;
@@ -15,10 +15,10 @@ import dev.anvil.gateway.s3.website.WebsiteHandler;
 import dev.anvil.model.RegionName;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters;
 import dev.anvil.s3.http.PercentDecoder;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
-import dev.anvil.signature.PayloadVerification;
+import dev.anvil.signature.PayloadSigningMode;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
@@ -32,22 +32,22 @@ import org.springframework.stereotype.Component;
 final class WebsiteRequestProcessor {
     private final RequestTargetResolver addressing;
     private final RegionName region;
-    private final ForwardSignature forwardSignature;
+    private final ForwardedRequestSigner forwardSignature;
     private final WebsiteHandler handler;
     private final CorsHeaders cors;
-    private final RequestAdmission admission;
-    private final BlockPool blocks;
+    private final FairRequestMemoryLimiter admission;
+    private final BodyBufferPool blocks;
     private final InstantSource clock;
     private final BooleanSupplier stopping;
 
     WebsiteRequestProcessor(
             HttpSettings settings,
             RegionName region,
-            ForwardSignature forwardSignature,
+            ForwardedRequestSigner forwardSignature,
             Dispatcher dispatcher,
             BucketLookup buckets,
-            RequestAdmission admission,
-            BlockPool blocks,
+            FairRequestMemoryLimiter admission,
+            BodyBufferPool blocks,
             InstantSource clock,
             BooleanSupplier stopping) {
         this.addressing = new RequestTargetResolver(settings.websiteDomain());
@@ -64,7 +64,7 @@ final class WebsiteRequestProcessor {
     /** Another region's gateway forwards the name of the website in a header, which is verified later. */
     boolean accepts(IncomingRequest incoming) {
         return addressing.hasBucket(incoming.headers()
-                .first(ForwardSignature.HOST)
+                .first(ForwardedRequestSigner.HOST)
                 .orElse(incoming.origin().host()));
     }
 
@@ -104,10 +104,17 @@ final class WebsiteRequestProcessor {
         state.setOperation(operation.apiName());
         RequestHeaders headers =
                 incoming.headers().withoutPrefix("authorization").withoutPrefix("x-amz-");
-        HttpRequestBody body = new HttpRequestBody(source, headers, new PayloadVerification.Unsigned(), blocks);
+        HttpRequestBody body = new HttpRequestBody(source, headers, new PayloadSigningMode.Unsigned(), blocks);
         state.setBody(body);
         S3RequestContext context = new S3RequestContext(
-                state.id(), clock.instant(), operation, incoming.origin(), headers, Parameters.NONE, anonymous, body);
+                state.id(),
+                clock.instant(),
+                operation,
+                incoming.origin(),
+                headers,
+                QueryParameters.NONE,
+                anonymous,
+                body);
         String path = PercentDecoder.path(incoming.rawPath());
         return handler.handle(context, bucket, path.startsWith("/") ? path.substring(1) : path, state::setRequest);
     }

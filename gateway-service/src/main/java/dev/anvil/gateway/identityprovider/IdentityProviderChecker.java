@@ -17,15 +17,15 @@ import org.springframework.stereotype.Component;
 /** Contacts the identity providers and compares their configuration with the accounts. */
 @Component
 final class IdentityProviderChecker implements ProviderDiagnostics {
-    private final IdentitySettings settings;
-    private final SignInMethods methods;
+    private final SingleSignOnSettings settings;
+    private final IdentityProviderRegistry methods;
     private final IdentityProviderHttpClient documents;
     private final AccountOidcProviderSource accountProviders;
     private final RoleSource roles;
 
     IdentityProviderChecker(
-            IdentitySettings settings,
-            SignInMethods methods,
+            SingleSignOnSettings settings,
+            IdentityProviderRegistry methods,
             IdentityProviderHttpClient documents,
             AccountOidcProviderSource accountProviders,
             RoleSource roles) {
@@ -37,10 +37,10 @@ final class IdentityProviderChecker implements ProviderDiagnostics {
     }
 
     @Override
-    public List<ProviderReport> checkSignInProviders() {
+    public List<IdentityProviderStatus> checkSignInProviders() {
         List<SignInProviderSettings> providers = methods.providers();
         Map<String, List<String>> problems = checkKeys(providers.stream().map(SignInProviderSettings::issuer));
-        List<ProviderReport> reports = new ArrayList<>();
+        List<IdentityProviderStatus> reports = new ArrayList<>();
         for (SignInProviderSettings provider : providers) {
             reports.add(reportOf(provider, problems.getOrDefault(provider.issuer(), List.of())));
         }
@@ -52,7 +52,7 @@ final class IdentityProviderChecker implements ProviderDiagnostics {
     }
 
     @Override
-    public List<ProviderReport> checkAccountProviders(Collection<String> arns) {
+    public List<IdentityProviderStatus> checkAccountProviders(Collection<String> arns) {
         List<AccountOidcProvider> providers = arns.stream()
                 .flatMap(arn -> accountProviders.find(arn).stream())
                 .toList();
@@ -87,15 +87,15 @@ final class IdentityProviderChecker implements ProviderDiagnostics {
         }
     }
 
-    private ProviderReport reportOf(AccountOidcProvider provider, List<String> problemsWithKeys) {
+    private IdentityProviderStatus reportOf(AccountOidcProvider provider, List<String> problemsWithKeys) {
         List<String> problems = new ArrayList<>(problemsWithKeys);
         if (provider.clientIds().isEmpty() && !settings.anyAudience()) {
             problems.add("it has no client id, so no token is accepted");
         }
-        return new ProviderReport(provider.arn(), provider.issuer(), provider.clientIds(), List.of(), problems);
+        return new IdentityProviderStatus(provider.arn(), provider.issuer(), provider.clientIds(), List.of(), problems);
     }
 
-    private ProviderReport reportOf(SignInProviderSettings provider, List<String> problemsWithKeys) {
+    private IdentityProviderStatus reportOf(SignInProviderSettings provider, List<String> problemsWithKeys) {
         GroupMapping<String> mapping = provider.rolesByGroup();
         List<String> problems = new ArrayList<>(problemsWithKeys);
         for (String arn : mapping.roles()) {
@@ -105,7 +105,7 @@ final class IdentityProviderChecker implements ProviderDiagnostics {
                             ? problemsWithAccount(provider, role.get().tenant().accountId())
                             : List.of(arn + " does not exist"));
         }
-        return new ProviderReport(
+        return new IdentityProviderStatus(
                 provider.name(),
                 provider.issuer(),
                 List.of(provider.client()),
@@ -126,7 +126,7 @@ final class IdentityProviderChecker implements ProviderDiagnostics {
                 : List.of("the provider of account " + account + " does not have the client id " + provider.client());
     }
 
-    private ProviderReport directoryReport(LdapDirectory directory) {
+    private IdentityProviderStatus directoryReport(LdapDirectory directory) {
         GroupMapping<String> mapping = directory.roles();
         List<String> problems = new ArrayList<>();
         directory.problem().ifPresent(problems::add);
@@ -135,7 +135,7 @@ final class IdentityProviderChecker implements ProviderDiagnostics {
                 problems.add(arn + " does not exist");
             }
         }
-        return new ProviderReport(
+        return new IdentityProviderStatus(
                 "LDAP", directory.settings().url(), List.of(), entries(mapping, directory.adminRoles()), problems);
     }
 

@@ -12,18 +12,18 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(IdentitySettings.class)
+@EnableConfigurationProperties(SingleSignOnSettings.class)
 class IdentityProviderConfiguration {
     private static final Duration MIN_KEY_REFRESH_INTERVAL = Duration.ofSeconds(30);
 
     @Bean
-    TrustedAuthorities trustedAuthorities(IdentitySettings settings) {
+    TrustedAuthorities trustedAuthorities(SingleSignOnSettings settings) {
         return new TrustedAuthorities("ANVIL_IDENTITY_CA", settings.ca());
     }
 
     @Bean
     IdentityProviderHttpClient providerDocuments(
-            IdentitySettings settings, TrustedAuthorities authorities, SignInMethods methods) {
+            SingleSignOnSettings settings, TrustedAuthorities authorities, IdentityProviderRegistry methods) {
         return new IdentityProviderHttpClient(
                 authorities, settings.plaintextHosts(), methods::hasIssuer, SystemDefaultDnsResolver.INSTANCE);
     }
@@ -32,7 +32,7 @@ class IdentityProviderConfiguration {
     WebIdentityVerifier webIdentityVerifier(
             AccountOidcProviderSource providers,
             IdentityProviderHttpClient documents,
-            IdentitySettings settings,
+            SingleSignOnSettings settings,
             InstantSource clock) {
         return new WebIdentityVerifier(
                 providers,
@@ -42,25 +42,26 @@ class IdentityProviderConfiguration {
     }
 
     @Bean
-    SignInRoleResolver signInRoleResolver(SignInMethods methods) {
+    SignInRoleResolver signInRoleResolver(IdentityProviderRegistry methods) {
         return new SignInRoleResolver(methods::providers);
     }
 
     @Bean
-    SignInMethods signInMethods(IdentitySettings settings, StoredSettingCache stored, TrustedAuthorities authorities) {
+    IdentityProviderRegistry signInMethods(
+            SingleSignOnSettings settings, StoredSettingCache stored, TrustedAuthorities authorities) {
         // A change of the settings does not allow further attempts.
         PasswordAttemptLimit attempts = new PasswordAttemptLimit(Ticker.systemTicker());
-        return new SignInMethods(
+        return new IdentityProviderRegistry(
                 settings, stored, ldap -> new LdapDirectory(ldap, authorities, settings.plaintextHosts(), attempts));
     }
 
     @Bean
     StoredSettingSchema<?> openIdSettingType() {
-        return SignInMethods.OPENID;
+        return IdentityProviderRegistry.OPENID;
     }
 
     @Bean
-    StoredSettingSchema<?> ldapSettingType(SignInMethods methods) {
+    StoredSettingSchema<?> ldapSettingType(IdentityProviderRegistry methods) {
         return methods.ldapType();
     }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 /** Explains to administrators why sign-ins fail. */
 public interface ProviderDiagnostics {
     /** Returns the providers with which people sign in. The settings of the gateway define them. */
-    List<ProviderReport> checkSignInProviders();
+    List<IdentityProviderStatus> checkSignInProviders();
 
     /** @param arns the OpenID Connect providers of an account */
-    List<ProviderReport> checkAccountProviders(Collection<String> arns);
+    List<IdentityProviderStatus> checkAccountProviders(Collection<String> arns);
 }

@@ -13,9 +13,9 @@ import org.springframework.stereotype.Component;
 final class SignInOptionsApi implements AwsQueryApi {
     private static final String LIST = "ListSignInProviders";
 
-    private final SignInMethods methods;
+    private final IdentityProviderRegistry methods;
 
-    SignInOptionsApi(SignInMethods methods) {
+    SignInOptionsApi(IdentityProviderRegistry methods) {
         this.methods = methods;
     }
 

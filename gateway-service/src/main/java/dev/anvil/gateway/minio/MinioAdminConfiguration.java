@@ -1,6 +1,6 @@
 package dev.anvil.gateway.minio;
 
-import dev.anvil.gateway.cache.CredentialDirectory;
+import dev.anvil.gateway.cache.CredentialLookup;
 import dev.anvil.gateway.query.AwsQueryApi;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -15,7 +15,7 @@ class MinioAdminConfiguration {
     /** Not every gateway should let clients administer the installation, so it must be enabled explicitly. */
     @Bean
     @ConditionalOnBooleanProperty("anvil.gateway.api.admin")
-    MinioAdminApi minioAdminApi(AwsQueryApi iamApi, CredentialDirectory credentials, ServerInformation servers) {
+    MinioAdminApi minioAdminApi(AwsQueryApi iamApi, CredentialLookup credentials, AdminInfoOperation servers) {
         return new MinioAdminOperations(
                 iamApi, credentials, new PayloadCipher(new SecureRandom(), MAX_WAIT_FOR_KEY), servers);
     }

@@ -3,7 +3,7 @@ package dev.anvil.gateway.minio;
 import static java.util.Map.entry;
 
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.cache.CredentialDirectory;
+import dev.anvil.gateway.cache.CredentialLookup;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.s3.S3Response;
@@ -40,11 +40,11 @@ final class MinioAdminOperations implements MinioAdminApi {
 
     private final Map<String, Operation> operations;
     private final AwsQueryApi iam;
-    private final CredentialDirectory credentials;
+    private final CredentialLookup credentials;
     private final PayloadCipher cipher;
 
     MinioAdminOperations(
-            AwsQueryApi iam, CredentialDirectory credentials, PayloadCipher cipher, ServerInformation servers) {
+            AwsQueryApi iam, CredentialLookup credentials, PayloadCipher cipher, AdminInfoOperation servers) {
         this.iam = iam;
         this.credentials = credentials;
         this.cipher = cipher;

@@ -2,7 +2,7 @@ package dev.anvil.gateway.minio;
 
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.s3.RequestOrigin;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.signature.AccessKey;
 import java.time.Instant;
 
@@ -18,6 +18,6 @@ public record MinioAdminRequest(
         Instant received,
         RequestOrigin origin,
         String operation,
-        Parameters parameters,
+        QueryParameters parameters,
         byte[] body,
         AccessKey<Caller.App> key) {}

@@ -18,7 +18,7 @@ import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
-import dev.anvil.policy.PublicReadPolicy;
+import dev.anvil.policy.PublicReadPolicyEditor;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
@@ -104,7 +104,8 @@ final class GrpcBucketCatalogue implements BucketCatalogue {
                 .setSetting(setting.documentName());
         if (document != null) {
             request.setDocument(document)
-                    .setPublicPolicy(setting == BucketSetting.POLICY && PublicReadPolicy.isPublic(document, name));
+                    .setPublicPolicy(
+                            setting == BucketSetting.POLICY && PublicReadPolicyEditor.isPublic(document, name));
         }
         return BucketProtoConverter.bucket(
                 CatalogueCallExecutor.callOnce(() -> stubFor(caller).putBucketSetting(request.build())));

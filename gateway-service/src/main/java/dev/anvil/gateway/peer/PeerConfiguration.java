@@ -1,6 +1,6 @@
 package dev.anvil.gateway.peer;
 
-import dev.anvil.catalogue.peer.CatalogueStampCache;
+import dev.anvil.catalogue.peer.CatalogueIdAndEpochCache;
 import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
 import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
@@ -14,17 +14,21 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(MetadataSettings.class)
-@Import({GrpcObjectCatalogue.class, GrpcUploadCatalogue.class, CatalogueStampCache.class, CatalogueChangeListeners.class
+@EnableConfigurationProperties(MetadataServiceAddressSettings.class)
+@Import({
+    GrpcObjectCatalogue.class,
+    GrpcUploadCatalogue.class,
+    CatalogueIdAndEpochCache.class,
+    CatalogueChangeListeners.class
 })
 class PeerConfiguration {
     @Bean(destroyMethod = "shutdownNow")
-    ManagedChannel metadataChannel(ServiceChannelFactory channels, MetadataSettings settings) {
+    ManagedChannel metadataChannel(ServiceChannelFactory channels, MetadataServiceAddressSettings settings) {
         return channels.open(settings.metadata());
     }
 
     @Bean
-    BackgroundTask catalogueStampRefresh(CatalogueStampCache stamp) {
+    BackgroundTask catalogueStampRefresh(CatalogueIdAndEpochCache stamp) {
         return BackgroundTask.every(Duration.ofMinutes(1), "catalogue-stamp", stamp::refresh);
     }
 }

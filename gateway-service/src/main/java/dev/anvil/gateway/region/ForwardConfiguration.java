@@ -17,8 +17,8 @@ import org.springframework.context.annotation.Lazy;
 class ForwardConfiguration {
     /** Needed even if this gateway forwards no requests, because other regions may forward requests to it. */
     @Bean
-    ForwardSignature forwardSignature(ForwardSettings settings, InstantSource clock) {
-        return new ForwardSignature(settings.keys(), clock);
+    ForwardedRequestSigner forwardSignature(ForwardSettings settings, InstantSource clock) {
+        return new ForwardedRequestSigner(settings.keys(), clock);
     }
 
     @Lazy
@@ -32,7 +32,7 @@ class ForwardConfiguration {
             RegionName region,
             RegionDirectory regions,
             ForwardSettings settings,
-            ForwardSignature signature,
+            ForwardedRequestSigner signature,
             ObjectProvider<RegionHttpClient> httpClient) {
         return settings.forwards()
                 ? new RegionForwarder(

@@ -35,25 +35,27 @@ final class ForwardedRequestFactory {
     static HttpUriRequestBase of(
             S3RequestContext context,
             HttpHost gateway,
-            ForwardSignature signature,
-            ForwardedOrigin origin,
+            ForwardedRequestSigner signature,
+            ForwardedClientOrigin origin,
             RegionName target,
             @Nullable ForwardedRequestBody body) {
         String method = context.operation().method().name();
         String path = context.origin().path();
         RequestHeaders headers = context.headers();
-        String query = ForwardSignature.query(context.parameters());
+        String query = ForwardedRequestSigner.query(context.parameters());
         HttpUriRequestBase request = new HttpUriRequestBase(method, URI.create(gateway.toURI()));
         // The path is set as a string, because it may not be a valid URI.
         request.setPath(query.isEmpty() ? path : path + "?" + query);
         for (String name : headers.names()) {
-            if (!OMITTED_HEADERS.contains(name) && !name.startsWith(ForwardSignature.PREFIX)) {
+            if (!OMITTED_HEADERS.contains(name) && !name.startsWith(ForwardedRequestSigner.PREFIX)) {
                 headers.all(name).forEach(value -> request.addHeader(name, utf8AsLatin1(value)));
             }
         }
         signature
                 .headersFor(
-                        new ForwardSignature.SignedParts(method, path, context.parameters(), headers), origin, target)
+                        new ForwardedRequestSigner.SignedParts(method, path, context.parameters(), headers),
+                        origin,
+                        target)
                 .forEach((name, value) -> request.addHeader(name, utf8AsLatin1(value)));
         request.setEntity(body);
         return request;

@@ -27,7 +27,7 @@ final class RegionForwarder implements RequestForwarder {
     private final String domain;
     private final String websiteDomain;
     private final RegionDirectory regions;
-    private final ForwardSignature signature;
+    private final ForwardedRequestSigner signature;
     private final RegionHttpClient httpClient;
 
     RegionForwarder(
@@ -35,7 +35,7 @@ final class RegionForwarder implements RequestForwarder {
             String domain,
             String websiteDomain,
             RegionDirectory regions,
-            ForwardSignature signature,
+            ForwardedRequestSigner signature,
             RegionHttpClient httpClient) {
         this.ownRegion = ownRegion;
         this.domain = domain;
@@ -70,7 +70,7 @@ final class RegionForwarder implements RequestForwarder {
 
     private S3Response forward(S3RequestContext context, RegionName region, HttpHost gateway) throws IOException {
         RequestOrigin received = context.origin();
-        ForwardedOrigin origin = new ForwardedOrigin(
+        ForwardedClientOrigin origin = new ForwardedClientOrigin(
                 received.region(),
                 received.host(),
                 domainOf(received.host()),

@@ -16,14 +16,14 @@ import org.springframework.context.annotation.Configuration;
 @EnableConfigurationProperties(ReplicationSettings.class)
 class ReplicationConfiguration {
     @Bean(destroyMethod = "close")
-    TargetClients targetClients(ReplicationSettings settings) {
-        return new TargetClients(new TrustedAuthorities("ANVIL_REPLICATION_CA", settings.ca()));
+    ReplicationTargetS3Clients targetClients(ReplicationSettings settings) {
+        return new ReplicationTargetS3Clients(new TrustedAuthorities("ANVIL_REPLICATION_CA", settings.ca()));
     }
 
     @Bean
     Replicator replicator(
             ReplicationQueue queue,
-            TargetClients clients,
+            ReplicationTargetS3Clients clients,
             ObjectCatalogue objects,
             ContentReader reader,
             ObjectDataKeyFactory keys,

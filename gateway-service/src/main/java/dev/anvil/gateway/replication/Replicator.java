@@ -3,7 +3,7 @@ package dev.anvil.gateway.replication;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
-import dev.anvil.copier.ReplicatedBucket;
+import dev.anvil.copier.ReplicationSourceAndTarget;
 import dev.anvil.copier.VersionCopier;
 import dev.anvil.model.BucketId;
 import dev.anvil.runtime.background.LeasedQueueConsumer;
@@ -34,7 +34,7 @@ final class Replicator {
     private static final int MAX_BUCKETS = 1_000;
 
     private final ReplicationQueue queue;
-    private final TargetClients clients;
+    private final ReplicationTargetS3Clients clients;
     private final VersionCopier copier;
     private final int concurrency;
     private final MeterRegistry meters;
@@ -49,11 +49,11 @@ final class Replicator {
         }
     }
 
-    private final LoadingCache<ReplicationId, ReplicatedBucket> buckets;
+    private final LoadingCache<ReplicationId, ReplicationSourceAndTarget> buckets;
 
     Replicator(
             ReplicationQueue queue,
-            TargetClients clients,
+            ReplicationTargetS3Clients clients,
             VersionCopier copier,
             int concurrency,
             MeterRegistry meters) {
@@ -96,7 +96,7 @@ final class Replicator {
 
     private Optional<UnreplicatedVersion> copy(UnreplicatedVersion version) {
         try {
-            ReplicatedBucket bucket = buckets.get(ReplicationId.of(version));
+            ReplicationSourceAndTarget bucket = buckets.get(ReplicationId.of(version));
             copier.copy(version, bucket, clients.clientOf(bucket.target()));
         } catch (SdkException e) {
             if (ReplicationErrorClassifier.isTargetUnavailable(e)) {
@@ -138,12 +138,12 @@ final class Replicator {
     }
 
     private String describe(UnreplicatedVersion version) {
-        return ReplicatedBucket.describe(bucketOf(version), version);
+        return ReplicationSourceAndTarget.describe(bucketOf(version), version);
     }
 
     /** Returns the name of the bucket, or its id if the metadata service has not answered. */
     private String bucketOf(UnreplicatedVersion version) {
-        ReplicatedBucket bucket = buckets.getIfPresent(ReplicationId.of(version));
+        ReplicationSourceAndTarget bucket = buckets.getIfPresent(ReplicationId.of(version));
         return bucket == null ? version.bucket().toString() : bucket.name();
     }
 

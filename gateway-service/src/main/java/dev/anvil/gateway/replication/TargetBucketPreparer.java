@@ -25,9 +25,9 @@ public final class TargetBucketPreparer {
     private static final int NOT_FOUND = 404;
     private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(10);
 
-    private final TargetClients clients;
+    private final ReplicationTargetS3Clients clients;
 
-    TargetBucketPreparer(TargetClients clients) {
+    TargetBucketPreparer(ReplicationTargetS3Clients clients) {
         this.clients = clients;
     }
 

@@ -59,9 +59,9 @@ public final class Dispatcher {
         try {
             return handler.handle(request);
         } catch (ServiceFailure e) {
-            throw ErrorDetails.of(request).addTo(ServiceFailureToS3ErrorConverter.translate(e));
+            throw S3ErrorExtraElements.of(request).addTo(ServiceFailureToS3ErrorConverter.translate(e));
         } catch (S3ErrorException e) {
-            throw ErrorDetails.of(request).addTo(e);
+            throw S3ErrorExtraElements.of(request).addTo(e);
         }
     }
 

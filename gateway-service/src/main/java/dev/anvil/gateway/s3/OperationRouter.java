@@ -3,7 +3,7 @@ package dev.anvil.gateway.s3;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.Method;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.RequestHeaders;
 import java.util.Arrays;
@@ -24,7 +24,7 @@ public final class OperationRouter {
     private OperationRouter() {}
 
     public static S3Operation route(
-            Method method, RequestTarget target, Parameters parameters, RequestHeaders headers) {
+            Method method, RequestTarget target, QueryParameters parameters, RequestHeaders headers) {
         S3Operation operation = match(method, target, parameters, headers);
         if (method != Method.OPTIONS) {
             // The preflight request of a browser has the parameters of the actual request.
@@ -34,7 +34,7 @@ public final class OperationRouter {
     }
 
     private static S3Operation match(
-            Method method, RequestTarget target, Parameters parameters, RequestHeaders headers) {
+            Method method, RequestTarget target, QueryParameters parameters, RequestHeaders headers) {
         for (S3Operation operation : BY_METHOD.getOrDefault(method, List.of())) {
             if (operation.route().matches(method, target, parameters, headers)) {
                 return operation;

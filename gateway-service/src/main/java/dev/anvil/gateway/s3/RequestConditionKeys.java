@@ -5,7 +5,7 @@ import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.CallerConditionKeys;
 import dev.anvil.gateway.auth.ConnectionConditionKeys;
 import dev.anvil.policy.ConditionContext;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -105,7 +105,7 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
     /** Malformed tags are ignored here and refused by the handler. */
     private Stream<Tag> requestTags() {
         return context.headers().all("x-amz-tagging").stream()
-                .flatMap(field -> Parameters.parse(field).all().stream())
+                .flatMap(field -> QueryParameters.parse(field).all().stream())
                 .map(pair -> new Tag(pair.name(), pair.value()));
     }
 

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.s3;
 
 import dev.anvil.s3.http.Method;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,7 +67,10 @@ record Route(
     }
 
     boolean matches(
-            Method requestMethod, RequestTarget target, Parameters requestParameters, RequestHeaders requestHeaders) {
+            Method requestMethod,
+            RequestTarget target,
+            QueryParameters requestParameters,
+            RequestHeaders requestHeaders) {
         if (method != requestMethod || !target.canBe(level)) {
             return false;
         }

@@ -5,7 +5,7 @@ import dev.anvil.gateway.body.RequestBody;
 import dev.anvil.model.AppId;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,7 +18,7 @@ public record S3RequestContext(
         S3Operation operation,
         RequestOrigin origin,
         RequestHeaders headers,
-        Parameters parameters,
+        QueryParameters parameters,
         Caller caller,
         RequestBody body) {
     public S3RequestContext withHeaders(RequestHeaders replacement) {

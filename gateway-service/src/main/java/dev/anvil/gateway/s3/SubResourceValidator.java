@@ -5,7 +5,7 @@ import static dev.anvil.s3.error.S3ErrorException.invalidArgument;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.Method;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -48,8 +48,8 @@ record SubResourceValidator(S3Operation operation, RequestTarget target, boolean
 
     private static final List<String> SELECT_A_PART_OF_AN_OBJECT = List.of("versionId", "uploadId", "partNumber");
 
-    void validate(Parameters parameters) {
-        for (Parameters.Parameter parameter : parameters.all()) {
+    void validate(QueryParameters parameters) {
+        for (QueryParameters.Parameter parameter : parameters.all()) {
             String name = parameter.name();
             if (isSubResource(name)) {
                 if (!isAccepted(name)) {
@@ -105,7 +105,7 @@ record SubResourceValidator(S3Operation operation, RequestTarget target, boolean
         return !isRead() && operation.route().hasNoParameters();
     }
 
-    private S3ErrorException unexpectedParameter(String name, String value, Parameters parameters) {
+    private S3ErrorException unexpectedParameter(String name, String value, QueryParameters parameters) {
         if (!operation.route().hasNoParameters()) {
             return invalidArgument(
                     "Conflicting query string parameters: "

@@ -6,7 +6,7 @@ import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
-import dev.anvil.gateway.auth.SessionTokens;
+import dev.anvil.gateway.auth.SessionTokenCodec;
 import dev.anvil.gateway.auth.StsSession;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.model.AdminRole;
@@ -40,7 +40,7 @@ public final class BranchCredentialIssuer {
 
     private final CredentialIssuer issuer;
 
-    public BranchCredentialIssuer(SessionTokens tokens, InstantSource clock) {
+    public BranchCredentialIssuer(SessionTokenCodec tokens, InstantSource clock) {
         this.issuer = new CredentialIssuer(tokens, new SecureRandom(), clock);
     }
 

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.sts;
 
-import dev.anvil.gateway.auth.SessionTokens;
+import dev.anvil.gateway.auth.SessionTokenCodec;
 import dev.anvil.gateway.auth.StsSession;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.s3.xml.XmlWriter;
@@ -18,7 +18,7 @@ final class CredentialIssuer {
     private static final int ID_CHARACTERS = 16;
     private static final int SECRET_BYTES = 30;
 
-    private final SessionTokens tokens;
+    private final SessionTokenCodec tokens;
     private final RandomGenerator random;
     private final InstantSource clock;
 
@@ -39,12 +39,12 @@ final class CredentialIssuer {
         }
 
         long tokenSizePercent() {
-            return 100L * token.length() / SessionTokens.MAX_CHARACTERS;
+            return 100L * token.length() / SessionTokenCodec.MAX_CHARACTERS;
         }
     }
 
     /** @param random must be cryptographically secure */
-    CredentialIssuer(SessionTokens tokens, RandomGenerator random, InstantSource clock) {
+    CredentialIssuer(SessionTokenCodec tokens, RandomGenerator random, InstantSource clock) {
         this.tokens = tokens;
         this.random = random;
         this.clock = clock;
@@ -67,7 +67,7 @@ final class CredentialIssuer {
                         .orElseThrow(() -> new AwsQueryException(
                                 400,
                                 "PackedPolicyTooLarge",
-                                "The session token would have more than " + SessionTokens.MAX_CHARACTERS
+                                "The session token would have more than " + SessionTokenCodec.MAX_CHARACTERS
                                         + " characters: use shorter policies or fewer tags.")));
     }
 }

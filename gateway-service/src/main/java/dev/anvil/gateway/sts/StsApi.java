@@ -3,10 +3,10 @@ package dev.anvil.gateway.sts;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.StsSession;
+import dev.anvil.gateway.identityprovider.IdentityProviderRegistry;
 import dev.anvil.gateway.identityprovider.InvalidWebIdentityException;
 import dev.anvil.gateway.identityprovider.LdapIdentity;
 import dev.anvil.gateway.identityprovider.LdapSignInException;
-import dev.anvil.gateway.identityprovider.SignInMethods;
 import dev.anvil.gateway.identityprovider.SignInRoleResolver;
 import dev.anvil.gateway.identityprovider.WebIdentity;
 import dev.anvil.gateway.identityprovider.WebIdentityVerifier;
@@ -47,14 +47,14 @@ final class StsApi implements AwsQueryApi {
     private final CredentialIssuer credentials;
     private final WebIdentityVerifier webIdentities;
     private final SignInRoleResolver signInRoles;
-    private final SignInMethods signInMethods;
+    private final IdentityProviderRegistry signInMethods;
 
     StsApi(
             RoleSessionIssuer roles,
             CredentialIssuer credentials,
             WebIdentityVerifier webIdentities,
             SignInRoleResolver signInRoles,
-            SignInMethods signInMethods) {
+            IdentityProviderRegistry signInMethods) {
         this.roles = roles;
         this.credentials = credentials;
         this.webIdentities = webIdentities;

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.sts;
 
 import dev.anvil.gateway.auth.AccessKeyResolver;
-import dev.anvil.gateway.auth.SessionTokens;
-import dev.anvil.gateway.cache.CredentialDirectory;
-import dev.anvil.gateway.cache.RoleDirectory;
+import dev.anvil.gateway.auth.SessionTokenCodec;
+import dev.anvil.gateway.cache.CredentialLookup;
+import dev.anvil.gateway.cache.RoleLookup;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import java.time.InstantSource;
@@ -15,12 +15,12 @@ import org.springframework.context.annotation.Configuration;
 @EnableConfigurationProperties(SessionTokenSecretSettings.class)
 class StsConfiguration {
     @Bean
-    SessionTokens sessionTokens(SessionTokenSecretSettings settings, InstantSource clock, MemoryBudget memory) {
-        return new SessionTokens(settings.secrets(), clock, memory.openShare("sessions", MemoryArea.HEAP, 3));
+    SessionTokenCodec sessionTokens(SessionTokenSecretSettings settings, InstantSource clock, MemoryBudget memory) {
+        return new SessionTokenCodec(settings.secrets(), clock, memory.openShare("sessions", MemoryArea.HEAP, 3));
     }
 
     @Bean
-    AccessKeyResolver accessKeys(CredentialDirectory credentials, RoleDirectory roles, SessionTokens tokens) {
+    AccessKeyResolver accessKeys(CredentialLookup credentials, RoleLookup roles, SessionTokenCodec tokens) {
         return new AccessKeyResolver(credentials, roles, tokens);
     }
 }

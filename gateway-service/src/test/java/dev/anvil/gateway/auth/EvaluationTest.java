@@ -121,10 +121,10 @@ class EvaluationTest {
 
     /** Returns the user with this access key, and with temporary credentials that the key has requested. */
     private static List<Caller.App> callers(Credential credential) {
-        SessionTokens tokens =
-                new SessionTokens(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account());
+        SessionTokenCodec tokens =
+                new SessionTokenCodec(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account());
         AccessKeyResolver keys = new AccessKeyResolver(_ -> Optional.of(credential), _ -> Optional.empty(), tokens);
-        StsSession session = SessionTokensTest.userSession(credential.clientId());
+        StsSession session = SessionTokenCodecTest.userSession(credential.clientId());
         return List.of(
                 keys.ownerOf(credential),
                 keys.find(session.accessKeyId(), tokens.issue(session).orElseThrow())
@@ -174,10 +174,10 @@ class EvaluationTest {
                 Duration.ofHours(1),
                 documents(policy, " "),
                 List.of());
-        SessionTokens tokens =
-                new SessionTokens(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account());
+        SessionTokenCodec tokens =
+                new SessionTokenCodec(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account());
         AccessKeyResolver keys = new AccessKeyResolver(_ -> Optional.empty(), _ -> Optional.of(role), tokens);
-        StsSession session = SessionTokensTest.session(
+        StsSession session = SessionTokenCodecTest.session(
                 "AROA", ofSession.isBlank() ? List.of() : List.of(String.valueOf(document(ofSession))));
         Caller caller = keys.find(session.accessKeyId(), tokens.issue(session).orElseThrow())
                 .owner();

@@ -7,7 +7,7 @@ import dev.anvil.model.Checksum;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.RequestHeaders;
-import dev.anvil.signature.PayloadVerification;
+import dev.anvil.signature.PayloadSigningMode;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpRequestBodyTest {
     private static final byte[] HELLO = "hello world".getBytes(StandardCharsets.UTF_8);
-    private final BlockPool pool = new BlockPool();
+    private final BodyBufferPool pool = new BodyBufferPool();
 
     @Test
     void computesTheMd5() throws IOException {
@@ -54,7 +54,7 @@ class HttpRequestBodyTest {
                     return InputStream.nullInputStream();
                 },
                 headers("content-length", "0"),
-                new PayloadVerification.Unsigned(),
+                new PayloadSigningMode.Unsigned(),
                 pool);
         assertThat(body.length()).hasValue(0);
         assertThat(requested).isFalse();
@@ -149,42 +149,42 @@ class HttpRequestBodyTest {
     @Test
     void verifiesTheSignedHash() {
         String sha256 = "b94d27b9934d3e08a52e52d7da7dabfac484efe37a5380ee9088f7ace2efcde9";
-        assertThat(body(HELLO, new PayloadVerification.WholeHash(sha256), "content-length", "11")
+        assertThat(body(HELLO, new PayloadSigningMode.WholeHash(sha256), "content-length", "11")
                         .open()
                         .digests()
                         .length())
                 .isEqualTo(11);
         assertRefusedAtTheEnd(
-                body(HELLO, new PayloadVerification.WholeHash("0".repeat(64)), "content-length", "11"),
+                body(HELLO, new PayloadSigningMode.WholeHash("0".repeat(64)), "content-length", "11"),
                 S3ErrorCode.X_AMZ_CONTENT_SHA256_MISMATCH);
     }
 
     @Test
     void refusesBodiesOfTheWrongLength() {
         assertRefusedAtTheEnd(
-                body(HELLO, new PayloadVerification.Unsigned(), "content-length", "12"), S3ErrorCode.INCOMPLETE_BODY);
+                body(HELLO, new PayloadSigningMode.Unsigned(), "content-length", "12"), S3ErrorCode.INCOMPLETE_BODY);
         assertRefusedAtTheEnd(
-                body(HELLO, new PayloadVerification.Unsigned(), "content-length", "10"), S3ErrorCode.INCOMPLETE_BODY);
+                body(HELLO, new PayloadSigningMode.Unsigned(), "content-length", "10"), S3ErrorCode.INCOMPLETE_BODY);
     }
 
     @Test
     void requiresALength() {
-        assertRefused(body(HELLO, new PayloadVerification.Unsigned()), S3ErrorCode.MISSING_CONTENT_LENGTH);
+        assertRefused(body(HELLO, new PayloadSigningMode.Unsigned()), S3ErrorCode.MISSING_CONTENT_LENGTH);
         assertRefused(
-                body(HELLO, new PayloadVerification.UnsignedChunks(), "content-length", "11"),
+                body(HELLO, new PayloadSigningMode.UnsignedChunks(), "content-length", "11"),
                 S3ErrorCode.MISSING_CONTENT_LENGTH);
     }
 
     @Test
     void readsSmallBodiesUpToALimit() {
         assertThat(plain(HELLO).readFully(11)).isEqualTo(HELLO);
-        assertThat(body(new byte[0], new PayloadVerification.Unsigned()).readFully(11))
+        assertThat(body(new byte[0], new PayloadSigningMode.Unsigned()).readFully(11))
                 .isEmpty();
-        assertThat(body(HELLO, new PayloadVerification.Unsigned(), "transfer-encoding", "chunked")
+        assertThat(body(HELLO, new PayloadSigningMode.Unsigned(), "transfer-encoding", "chunked")
                         .readFully(11))
                 .isEqualTo(HELLO);
-        for (HttpRequestBody tooLong : List.of(
-                plain(HELLO), body(HELLO, new PayloadVerification.Unsigned(), "transfer-encoding", "chunked"))) {
+        for (HttpRequestBody tooLong :
+                List.of(plain(HELLO), body(HELLO, new PayloadSigningMode.Unsigned(), "transfer-encoding", "chunked"))) {
             assertThatThrownBy(() -> tooLong.readFully(10))
                     .isInstanceOfSatisfying(
                             S3ErrorException.class,
@@ -261,7 +261,7 @@ class HttpRequestBodyTest {
             }
             HttpRequestBody body = body(
                     sent,
-                    new PayloadVerification.UnsignedChunks(),
+                    new PayloadSigningMode.UnsignedChunks(),
                     "x-amz-decoded-content-length",
                     "11",
                     "x-amz-trailer",
@@ -290,7 +290,7 @@ class HttpRequestBodyTest {
             HttpRequestBody body = new HttpRequestBody(
                     () -> torn(bytes, random),
                     headers("content-length", String.valueOf(bytes.length)),
-                    new PayloadVerification.WholeHash(sha256),
+                    new PayloadSigningMode.WholeHash(sha256),
                     pool);
             try (BodyStream stream = body.open(Set.of(Checksum.Algorithm.values()))) {
                 assertThat(stream.readAllBytes()).as("seed %d", seed).isEqualTo(bytes);
@@ -314,7 +314,7 @@ class HttpRequestBodyTest {
         assertRefusedAtTheEnd(
                 body(
                         bytes,
-                        new PayloadVerification.WholeHash("0".repeat(64)),
+                        new PayloadSigningMode.WholeHash("0".repeat(64)),
                         "content-length",
                         String.valueOf(bytes.length)),
                 S3ErrorCode.X_AMZ_CONTENT_SHA256_MISMATCH);
@@ -349,7 +349,7 @@ class HttpRequestBodyTest {
     private HttpRequestBody plain(byte[] bytes, String... more) {
         List<String> headers = new ArrayList<>(List.of("content-length", String.valueOf(bytes.length)));
         headers.addAll(List.of(more));
-        return body(bytes, new PayloadVerification.Unsigned(), headers.toArray(String[]::new));
+        return body(bytes, new PayloadSigningMode.Unsigned(), headers.toArray(String[]::new));
     }
 
     private HttpRequestBody chunked(String sent, String... more) {
@@ -357,11 +357,11 @@ class HttpRequestBodyTest {
         headers.addAll(List.of(more));
         return body(
                 sent.getBytes(StandardCharsets.ISO_8859_1),
-                new PayloadVerification.UnsignedChunks(),
+                new PayloadSigningMode.UnsignedChunks(),
                 headers.toArray(String[]::new));
     }
 
-    private HttpRequestBody body(byte[] bytes, PayloadVerification verification, String... headers) {
+    private HttpRequestBody body(byte[] bytes, PayloadSigningMode verification, String... headers) {
         return new HttpRequestBody(() -> new ByteArrayInputStream(bytes), headers(headers), verification, pool);
     }
 

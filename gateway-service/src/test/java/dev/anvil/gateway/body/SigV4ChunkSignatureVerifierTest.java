@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.model.RegionName;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import dev.anvil.signature.AccessKey;
 import dev.anvil.signature.Authenticator;
-import dev.anvil.signature.PayloadVerification;
+import dev.anvil.signature.PayloadSigningMode;
 import dev.anvil.signature.SigV2Setting;
 import dev.anvil.signature.SignedRequest;
 import java.io.ByteArrayInputStream;
@@ -93,12 +93,12 @@ class SigV4ChunkSignatureVerifierTest {
     }
 
     private static HttpRequestBody body(SignedRequest request, String sent) {
-        PayloadVerification verification = AUTHENTICATOR.authenticate(request).payloadVerification();
+        PayloadSigningMode verification = AUTHENTICATOR.authenticate(request).payloadVerification();
         return new HttpRequestBody(
                 () -> new ByteArrayInputStream(sent.getBytes(StandardCharsets.US_ASCII)),
                 request.headers(),
                 verification,
-                new BlockPool());
+                new BodyBufferPool());
     }
 
     private static String chunk(int size, String signature) {
@@ -165,6 +165,6 @@ class SigV4ChunkSignatureVerifierTest {
             fields.put(headers[i], List.of(headers[i + 1]));
         }
         return new SignedRequest(
-                "PUT", "", "/examplebucket/chunkObject.txt", Parameters.NONE, RequestHeaders.of(fields));
+                "PUT", "", "/examplebucket/chunkObject.txt", QueryParameters.NONE, RequestHeaders.of(fields));
     }
 }

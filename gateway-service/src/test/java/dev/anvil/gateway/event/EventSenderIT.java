@@ -108,7 +108,7 @@ class EventSenderIT {
                 attempts);
         OneEvent queue = new OneEvent(event, new LinkedBlockingQueue<>());
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
-        Webhooks webhooks = new Webhooks(
+        WebhookRegistry webhooks = new WebhookRegistry(
                 List.of(new Webhook("first", url + "/first", "token"), new Webhook("second", url + "/second", "")),
                 new StoredSettingCache(List::of, () -> 0));
 

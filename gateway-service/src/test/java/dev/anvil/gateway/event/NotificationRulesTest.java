@@ -65,7 +65,7 @@ final class NotificationRulesTest {
 
     @Test
     void refusesUnknownWebhooks() {
-        Webhooks webhooks = new Webhooks(
+        WebhookRegistry webhooks = new WebhookRegistry(
                 List.of(),
                 new StoredSettingCache(
                         () -> List.of(new StoredSetting("webhook/orders", Map.of("url", "https://example.com"))),

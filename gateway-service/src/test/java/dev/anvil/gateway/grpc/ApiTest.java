@@ -38,7 +38,7 @@ import dev.anvil.api.v1.PutObjectResponse;
 import dev.anvil.api.v1.Range;
 import dev.anvil.api.v1.RequestServiceGrpc;
 import dev.anvil.api.v1.UploadedPart;
-import dev.anvil.gateway.admission.RequestAdmission;
+import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.Usage;
@@ -76,7 +76,7 @@ final class ApiTest {
     private final MemoryApi api = new MemoryApi();
     private final MemoryGateway gateway = api.gateway;
     private final Map<String, Credential> credentials = api.credentials;
-    private final RequestAdmission admission = api.admission;
+    private final FairRequestMemoryLimiter admission = api.admission;
     private final ManagedChannel channel = api.channel;
 
     @BeforeEach
@@ -270,8 +270,9 @@ final class ApiTest {
         GetObjectRequest.Builder cat =
                 GetObjectRequest.newBuilder().setBucketName("photos").setObjectKey("cat");
         AppId other = AppId.create();
-        RequestAdmission.Place one = admission.enter(other, admission.transfer(SlowTransferDetector.Connection.NONE));
-        RequestAdmission.Place two =
+        FairRequestMemoryLimiter.Place one =
+                admission.enter(other, admission.transfer(SlowTransferDetector.Connection.NONE));
+        FairRequestMemoryLimiter.Place two =
                 admission.enter(other, admission.transfer(SlowTransferDetector.Connection.NONE), 2);
         assertThatThrownBy(() -> put("photos", "dog", new byte[12], 6, null).get(30, TimeUnit.SECONDS))
                 .hasMessageContaining("UNAVAILABLE");

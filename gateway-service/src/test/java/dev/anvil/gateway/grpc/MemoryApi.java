@@ -2,23 +2,23 @@ package dev.anvil.gateway.grpc;
 
 import dev.anvil.api.v1.ListRequestsResponse;
 import dev.anvil.gateway.admission.AppRateLimiter;
+import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.MinRate;
-import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
-import dev.anvil.gateway.cache.CredentialDirectory;
+import dev.anvil.gateway.cache.CredentialLookup;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.http.ClientAddressResolver;
 import dev.anvil.gateway.iam.PolicySimulator;
+import dev.anvil.gateway.identityprovider.IdentityProviderStatus;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
-import dev.anvil.gateway.identityprovider.ProviderReport;
 import dev.anvil.gateway.memory.KeptRequests;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.object.ObjectCopying;
 import dev.anvil.gateway.s3.object.ObjectLookup;
+import dev.anvil.gateway.s3.object.ServerSideObjectCopier;
 import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.metadata.v1.FindRequestsRequest;
 import dev.anvil.metadata.v1.GetTenantRequest;
@@ -69,7 +69,7 @@ final class MemoryApi implements AutoCloseable {
     final Map<String, Credential> credentials = new HashMap<>();
     final JwtAccessTokenCodec tokens =
             new JwtAccessTokenCodec(AccessTokenSigningKey.of("0123456789abcdef"), List.of(), gateway.clock);
-    final RequestAdmission admission = new RequestAdmission(3, Duration.ofMillis(50), MinRate.NONE);
+    final FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(3, Duration.ofMillis(50), MinRate.NONE);
     final RecordedActions identities = new RecordedActions();
     final KeptRequests recent = new KeptRequests();
     private final Server server;
@@ -113,7 +113,7 @@ final class MemoryApi implements AutoCloseable {
                 .build());
         metadataChannel = InProcessChannelBuilder.forName("metadata-" + System.identityHashCode(this))
                 .build();
-        CredentialDirectory directory = id -> Optional.ofNullable(credentials.get(id));
+        CredentialLookup directory = id -> Optional.ofNullable(credentials.get(id));
         Authorizer authorizer = gateway.part(Authorizer.class);
         AuthorizingBucketLookup buckets =
                 new AuthorizingBucketLookup(gateway.buckets, authorizer, MemoryGateway.REGION);
@@ -129,7 +129,7 @@ final class MemoryApi implements AutoCloseable {
                                 retry,
                                 gateway.objects,
                                 lookup,
-                                new ObjectUpload(
+                                new GrpcPutObjectHandler(
                                         buckets,
                                         retry,
                                         gateway.writer,
@@ -137,22 +137,22 @@ final class MemoryApi implements AutoCloseable {
                                         gateway.uploads,
                                         gateway.blocks,
                                         (_, _, _) -> {},
-                                        new NewObjectDefaults(gateway.keys, gateway.clock),
+                                        new BucketDefaultsForNewObjects(gateway.keys, gateway.clock),
                                         gateway.clock),
-                                new MultipartUploads(
+                                new GrpcMultipartUploadHandler(
                                         buckets,
                                         retry,
                                         gateway.uploads,
                                         (_, _, _) -> {},
-                                        new NewObjectDefaults(gateway.keys, gateway.clock),
+                                        new BucketDefaultsForNewObjects(gateway.keys, gateway.clock),
                                         gateway.clock),
-                                new ObjectCopier(
+                                new GrpcCopyObjectHandler(
                                         buckets,
                                         lookup,
-                                        gateway.part(ObjectCopying.class),
+                                        gateway.part(ServerSideObjectCopier.class),
                                         (_, _, _) -> {},
-                                        new NewObjectDefaults(gateway.keys, gateway.clock)),
-                                new ObjectDownload(buckets, lookup, gateway.reader, gateway.keys),
+                                        new BucketDefaultsForNewObjects(gateway.keys, gateway.clock)),
+                                new GrpcGetObjectHandler(buckets, lookup, gateway.reader, gateway.keys),
                                 admission)
                         .bindService()))
                 .addService(new RecentRequestsGrpcService(
@@ -249,14 +249,14 @@ final class MemoryApi implements AutoCloseable {
     /** Reports the names of providers only. */
     private static final class NoReports implements ProviderDiagnostics {
         @Override
-        public List<ProviderReport> checkSignInProviders() {
+        public List<IdentityProviderStatus> checkSignInProviders() {
             return List.of();
         }
 
         @Override
-        public List<ProviderReport> checkAccountProviders(Collection<String> arns) {
+        public List<IdentityProviderStatus> checkAccountProviders(Collection<String> arns) {
             return arns.stream()
-                    .map(arn -> new ProviderReport(arn, "", List.of(), List.of(), List.of()))
+                    .map(arn -> new IdentityProviderStatus(arn, "", List.of(), List.of(), List.of()))
                     .toList();
         }
     }

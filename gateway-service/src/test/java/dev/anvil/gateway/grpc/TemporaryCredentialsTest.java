@@ -9,7 +9,7 @@ import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.GetAccessTokenRequest;
 import dev.anvil.api.v1.ListBucketsRequest;
-import dev.anvil.gateway.auth.SessionTokens;
+import dev.anvil.gateway.auth.SessionTokenCodec;
 import dev.anvil.gateway.auth.StsSession;
 import dev.anvil.gateway.memory.LargeMemory;
 import dev.anvil.gateway.memory.MemoryGateway;
@@ -52,7 +52,7 @@ class TemporaryCredentialsTest {
                 "",
                 List.of(),
                 adminRole);
-        return new SessionTokens(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account())
+        return new SessionTokenCodec(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account())
                 .issue(session)
                 .orElseThrow();
     }

@@ -166,7 +166,7 @@ class QueryIT {
     @Test
     void unsignedRequestsAreBounded() throws Exception {
         assertThat(post("a=1&".repeat(501)).statusCode()).isEqualTo(400);
-        assertThat(post("a".repeat(SignedBodyReader.MAX_BYTES + 1)).statusCode())
+        assertThat(post("a".repeat(NonS3RequestAuthenticator.MAX_BYTES + 1)).statusCode())
                 .isEqualTo(400);
     }
 

@@ -6,8 +6,8 @@ import dev.anvil.api.v1.ListBucketsResponse;
 import dev.anvil.gateway.admission.GrpcCallSizeLimits;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.cache.BucketLookup;
-import dev.anvil.gateway.cache.CredentialDirectory;
-import dev.anvil.gateway.cache.RoleDirectory;
+import dev.anvil.gateway.cache.CredentialLookup;
+import dev.anvil.gateway.cache.RoleLookup;
 import dev.anvil.gateway.catalogue.CatalogueAvailability;
 import dev.anvil.gateway.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.catalogue.RegionDirectory;
@@ -131,12 +131,12 @@ final class TestGateway implements AutoCloseable {
         }
 
         @Bean
-        CredentialDirectory credentialDirectory(MemoryStore store) {
+        CredentialLookup credentialDirectory(MemoryStore store) {
             return store::findCredential;
         }
 
         @Bean
-        RoleDirectory roleDirectory(MemoryStore store) {
+        RoleLookup roleDirectory(MemoryStore store) {
             return store.roles::find;
         }
 

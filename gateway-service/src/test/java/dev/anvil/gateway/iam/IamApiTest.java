@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.auth.SessionTokens;
+import dev.anvil.gateway.auth.SessionTokenCodec;
 import dev.anvil.gateway.auth.StsSession;
 import dev.anvil.gateway.cache.CatalogueChangeListener;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
@@ -172,8 +172,8 @@ class IamApiTest {
     @Test
     void sessionsOfUsersOnlyRead() {
         Credential credential = credential(null, "admin", null, ALL);
-        SessionTokens tokens =
-                new SessionTokens(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account());
+        SessionTokenCodec tokens =
+                new SessionTokenCodec(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account());
         StsSession session = new StsSession(
                 "ASIA",
                 "secret",
@@ -337,8 +337,8 @@ class IamApiTest {
         users.put("bob", documents(null, S3));
         Role role = new Role(
                 "AROA", ARN + "role/admin", "admin", ACCOUNT, "", Duration.ofHours(1), documents(null, ALL), List.of());
-        SessionTokens tokens =
-                new SessionTokens(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account());
+        SessionTokenCodec tokens =
+                new SessionTokenCodec(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account());
         StsSession session = new StsSession(
                 "ASIA",
                 "secret",

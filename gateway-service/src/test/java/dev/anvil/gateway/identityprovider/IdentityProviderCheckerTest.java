@@ -50,10 +50,10 @@ class IdentityProviderCheckerTest {
                 "Example", issuer.url(), "anvil", "openid", "groups", roles, "operators=super-admin");
         LdapSettings.Search anything = new LdapSettings.Search("", "");
         LdapSettings none = new LdapSettings("", new LdapSettings.Bind("", ""), anything, anything, "", "");
-        IdentitySettings settings = new IdentitySettings("", Set.of(), false, List.of(provider), none);
+        SingleSignOnSettings settings = new SingleSignOnSettings("", Set.of(), false, List.of(provider), none);
         return new IdentityProviderChecker(
                 settings,
-                new SignInMethods(
+                new IdentityProviderRegistry(
                         settings,
                         new StoredSettingCache(List::of, () -> 0),
                         ldap -> new LdapDirectory(
@@ -77,7 +77,7 @@ class IdentityProviderCheckerTest {
                         "the provider of account " + ACCOUNT.accountId() + " does not have the client id anvil");
         accounts.put(arn, new AccountOidcProvider(arn, issuer.url(), List.of("anvil")));
         assertThat(check.checkSignInProviders())
-                .containsExactly(new ProviderReport(
+                .containsExactly(new IdentityProviderStatus(
                         "Example",
                         issuer.url(),
                         List.of("anvil"),
@@ -94,7 +94,7 @@ class IdentityProviderCheckerTest {
     void providersOfAnAccountMustPublishTheirKeys() {
         accounts.put(arn, new AccountOidcProvider(arn, issuer.url(), List.of("anvil")));
         assertThat(check("").checkAccountProviders(List.of(arn, "deleted")))
-                .containsExactly(new ProviderReport(arn, issuer.url(), List.of("anvil"), List.of(), List.of()));
+                .containsExactly(new IdentityProviderStatus(arn, issuer.url(), List.of("anvil"), List.of(), List.of()));
         issuer.status = 500;
         assertThat(check("").checkAccountProviders(List.of(arn)).getFirst().problems())
                 .singleElement()

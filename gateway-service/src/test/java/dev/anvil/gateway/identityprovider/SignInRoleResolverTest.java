@@ -23,13 +23,13 @@ class SignInRoleResolverTest {
     private static final String READER = "arn:aws:iam::123456789012:role/reader";
     private static final ECKey KEY = TestIssuer.newKey("any");
 
-    private static IdentitySettings settings(Map<String, Object> variables) {
+    private static SingleSignOnSettings settings(Map<String, Object> variables) {
         StandardEnvironment environment = new StandardEnvironment();
         environment
                 .getPropertySources()
                 .addFirst(new SystemEnvironmentPropertySource("test-systemEnvironment", variables));
         ConfigurationPropertySources.attach(environment);
-        return Binder.get(environment).bindOrCreate("anvil.identity", IdentitySettings.class);
+        return Binder.get(environment).bindOrCreate("anvil.identity", SingleSignOnSettings.class);
     }
 
     private static String token(String issuer, String claim, Object value) {
@@ -39,7 +39,7 @@ class SignInRoleResolverTest {
 
     @Test
     void firstMatchingGroupOfTheIssuerDecides() {
-        IdentitySettings settings = settings(Map.of(
+        SingleSignOnSettings settings = settings(Map.of(
                 "ANVIL_IDENTITY_PROVIDERS_0_ISSUER", "https://one.example",
                 "ANVIL_IDENTITY_PROVIDERS_0_CLIENT", "anvil",
                 "ANVIL_IDENTITY_PROVIDERS_0_ROLES", "admins=" + ADMIN + ";*=" + READER,

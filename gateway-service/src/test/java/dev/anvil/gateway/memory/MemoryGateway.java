@@ -9,33 +9,33 @@ import dev.anvil.catalogue.blob.BlobPins;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.erasure.CodingKernelType;
 import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.MinRate;
 import dev.anvil.gateway.admission.QuotaGuard;
-import dev.anvil.gateway.admission.RequestAdmission;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.auth.SessionTokens;
-import dev.anvil.gateway.body.BlockPool;
+import dev.anvil.gateway.auth.SessionTokenCodec;
+import dev.anvil.gateway.body.BodyBufferPool;
 import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
-import dev.anvil.gateway.cache.CredentialDirectory;
+import dev.anvil.gateway.cache.CredentialLookup;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.CatalogueAvailability;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.IamUser;
 import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.catalogue.RegionDirectory;
-import dev.anvil.gateway.catalogue.StagingBuckets;
+import dev.anvil.gateway.catalogue.StagingBucketCatalogue;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
 import dev.anvil.gateway.content.ContentCopier;
 import dev.anvil.gateway.content.ContentReader;
 import dev.anvil.gateway.content.ContentWriter;
-import dev.anvil.gateway.content.LongReadPins;
+import dev.anvil.gateway.content.LongReadBlobPinRenewer;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
-import dev.anvil.gateway.event.Webhooks;
+import dev.anvil.gateway.event.WebhookRegistry;
 import dev.anvil.gateway.s3.Dispatcher;
 import dev.anvil.gateway.s3.OperationRouter;
 import dev.anvil.gateway.s3.RequestOrigin;
@@ -60,11 +60,11 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.Method;
-import dev.anvil.s3.http.Parameters;
 import dev.anvil.s3.http.PercentDecoder;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import dev.anvil.s3.xml.XmlWriter;
-import dev.anvil.signature.PayloadVerification;
+import dev.anvil.signature.PayloadSigningMode;
 import dev.anvil.signature.SigV2Setting;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -103,7 +103,7 @@ public final class MemoryGateway implements AutoCloseable {
     public final MemoryUploads uploads = new MemoryUploads(objects, clock);
     public final MemoryStagingBuckets staging = new MemoryStagingBuckets(buckets, objects);
     public final List<ShardDamage> damages = new CopyOnWriteArrayList<>();
-    public final BlockPool blocks = new BlockPool();
+    public final BodyBufferPool blocks = new BodyBufferPool();
     public final MemoryUsage usage = new MemoryUsage();
     public final ObjectDataKeyFactory keys = ObjectDataKeyFactory.of(new byte[32]);
     public final ContentReader reader;
@@ -135,13 +135,13 @@ public final class MemoryGateway implements AutoCloseable {
                 blobs.reader(),
                 objects,
                 damages::add,
-                new LongReadPins(_ -> new BlobPins.PinResult(Set.of(), Duration.ZERO)),
+                new LongReadBlobPinRenewer(_ -> new BlobPins.PinResult(Set.of(), Duration.ZERO)),
                 drives::view);
         writer = new ContentWriter(blobs.writer(), drives::view, InstantSource.system());
         context.registerBean(BucketCatalogue.class, () -> buckets, one -> one.setPrimary(true));
         context.registerBean("directory", BucketLookup.class, () -> buckets);
         context.registerBean(ObjectCatalogue.class, () -> objects);
-        context.registerBean(StagingBuckets.class, () -> staging);
+        context.registerBean(StagingBucketCatalogue.class, () -> staging);
         context.registerBean(UploadCatalogue.class, () -> uploads);
         context.registerBean(ContentReader.class, () -> reader);
         context.registerBean(ContentWriter.class, () -> writer);
@@ -151,7 +151,7 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(RegionDirectory.class, () -> region -> Optional.of("https://" + region + ".example.com"));
         context.registerBean(QuotaGuard.class, () -> new QuotaGuard(usage, System::nanoTime));
         context.registerBean(ObjectDataKeyFactory.class, () -> keys);
-        context.registerBean(BlockPool.class, () -> blocks);
+        context.registerBean(BodyBufferPool.class, () -> blocks);
         context.registerBean(AccessKeyResolver.class, () -> accessKeys(_ -> Optional.empty()));
         context.registerBean(SigV2Setting.class, () -> new SigV2Setting(true));
         context.registerBean(TenantSource.class, () -> new MemoryTenants("acme", "globex"));
@@ -159,10 +159,11 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(MeterRegistry.class, SimpleMeterRegistry::new);
         context.registerBean(MemoryBudget.class, () -> new MemoryBudget(1 << 30, 1 << 30));
         context.registerBean(
-                RequestAdmission.class, () -> new RequestAdmission(64, Duration.ofSeconds(10), MinRate.NONE));
+                FairRequestMemoryLimiter.class,
+                () -> new FairRequestMemoryLimiter(64, Duration.ofSeconds(10), MinRate.NONE));
         context.registerBean(
-                Webhooks.class,
-                () -> new Webhooks(
+                WebhookRegistry.class,
+                () -> new WebhookRegistry(
                         List.of(),
                         new StoredSettingCache(
                                 () -> List.of(new StoredSetting("webhook/shop", Map.of("url", "https://example.com"))),
@@ -223,11 +224,11 @@ public final class MemoryGateway implements AutoCloseable {
                 null);
     }
 
-    public static AccessKeyResolver accessKeys(CredentialDirectory credentials) {
+    public static AccessKeyResolver accessKeys(CredentialLookup credentials) {
         return new AccessKeyResolver(
                 credentials,
                 _ -> Optional.empty(),
-                new SessionTokens(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account()));
+                new SessionTokenCodec(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account()));
     }
 
     private static String accountId(String tenant) {
@@ -276,7 +277,7 @@ public final class MemoryGateway implements AutoCloseable {
         }
         int question = pathAndQuery.indexOf('?');
         String path = question < 0 ? pathAndQuery : pathAndQuery.substring(0, question);
-        Parameters parameters = Parameters.parse(question < 0 ? null : pathAndQuery.substring(question + 1));
+        QueryParameters parameters = QueryParameters.parse(question < 0 ? null : pathAndQuery.substring(question + 1));
         try {
             return dispatch(Method.of(method).orElseThrow(), path, parameters, RequestHeaders.of(fields), body);
         } catch (S3ErrorException e) {
@@ -296,8 +297,8 @@ public final class MemoryGateway implements AutoCloseable {
                 "x-amz-copy-source", List.of(object),
                 "x-amz-object-attributes", List.of("ETag")));
         try (HttpRequestBody body = new HttpRequestBody(
-                () -> new ByteArrayInputStream(new byte[0]), headers, new PayloadVerification.Unsigned(), blocks)) {
-            S3RequestContext requestContext = requestContext(operation, path, Parameters.NONE, headers, body);
+                () -> new ByteArrayInputStream(new byte[0]), headers, new PayloadSigningMode.Unsigned(), blocks)) {
+            S3RequestContext requestContext = requestContext(operation, path, QueryParameters.NONE, headers, body);
             return reply(part(Dispatcher.class).dispatch(requestContext, target(path), _ -> {}), false);
         } catch (S3ErrorException e) {
             return Reply.of(e);
@@ -318,8 +319,9 @@ public final class MemoryGateway implements AutoCloseable {
         Caller before = caller;
         caller = new Caller.Anonymous();
         try (HttpRequestBody body = new HttpRequestBody(
-                () -> new ByteArrayInputStream(new byte[0]), received, new PayloadVerification.Unsigned(), blocks)) {
-            S3RequestContext page = requestContext(S3Operation.GET_OBJECT, "/" + path, Parameters.NONE, received, body);
+                () -> new ByteArrayInputStream(new byte[0]), received, new PayloadSigningMode.Unsigned(), blocks)) {
+            S3RequestContext page =
+                    requestContext(S3Operation.GET_OBJECT, "/" + path, QueryParameters.NONE, received, body);
             return reply(
                     new WebsiteHandler(buckets, part(Dispatcher.class)).handle(page, bucket, path, _ -> {}), false);
         } catch (S3ErrorException e) {
@@ -331,19 +333,23 @@ public final class MemoryGateway implements AutoCloseable {
         }
     }
 
-    private Reply dispatch(Method method, String path, Parameters parameters, RequestHeaders headers, byte[] body)
+    private Reply dispatch(Method method, String path, QueryParameters parameters, RequestHeaders headers, byte[] body)
             throws IOException {
         RequestTarget target = target(path);
         S3Operation operation = OperationRouter.route(method, target, parameters, headers);
         try (HttpRequestBody received =
-                new HttpRequestBody(() -> open(body), headers, new PayloadVerification.Unsigned(), blocks)) {
+                new HttpRequestBody(() -> open(body), headers, new PayloadSigningMode.Unsigned(), blocks)) {
             S3RequestContext requestContext = requestContext(operation, path, parameters, headers, received);
             return reply(part(Dispatcher.class).dispatch(requestContext, target, _ -> {}), method == Method.HEAD);
         }
     }
 
     private S3RequestContext requestContext(
-            S3Operation operation, String path, Parameters parameters, RequestHeaders headers, HttpRequestBody body) {
+            S3Operation operation,
+            String path,
+            QueryParameters parameters,
+            RequestHeaders headers,
+            HttpRequestBody body) {
         return new S3RequestContext(
                 "request",
                 clock.instant(),

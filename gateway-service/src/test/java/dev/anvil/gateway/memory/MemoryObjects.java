@@ -13,17 +13,17 @@ import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.OriginalVersion;
 import dev.anvil.catalogue.PartLayout;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectHeader;
+import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.attribute.Tag;
-import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.Versioning;
@@ -123,7 +123,7 @@ public final class MemoryObjects implements ObjectCatalogue {
         beforeCommit.accept(commit);
         UncommittedContent content = commit.content();
         BlobLayout blob = content.blob();
-        OriginalVersion original = commit.original();
+        ReplicaSourceVersion original = commit.original();
         Instant modified = original == null ? null : original.modified();
         ObjectVersion version = new ObjectVersion(
                 commit.key(),
@@ -140,7 +140,7 @@ public final class MemoryObjects implements ObjectCatalogue {
         return add(commit.bucket(), version, commit.preconditions());
     }
 
-    CommittedVersion add(BucketId id, ObjectVersion requested, Preconditions conditions) {
+    CommittedVersion add(BucketId id, ObjectVersion requested, WritePreconditions conditions) {
         Bucket bucket = buckets.get(id);
         List<ResolvedVersion> all = in(id).computeIfAbsent(requested.key().value(), _ -> new ArrayList<>());
         try {
@@ -175,7 +175,7 @@ public final class MemoryObjects implements ObjectCatalogue {
                 version.checksums());
     }
 
-    private static void judge(@Nullable ResolvedVersion current, Preconditions conditions) {
+    private static void judge(@Nullable ResolvedVersion current, WritePreconditions conditions) {
         ETag tag = current instanceof ObjectVersion version ? version.etag() : null;
         if (conditions.ifMatch() != null) {
             if (tag == null) {
@@ -367,12 +367,12 @@ public final class MemoryObjects implements ObjectCatalogue {
         if (!(find(bucket, key, version) instanceof ObjectVersion found)) {
             throw refused(ServiceFailure.Kind.NOT_FOUND, "NO_SUCH_KEY");
         }
-        VersionProtection old = found.attributes().protection();
-        VersionProtection held = switch (change) {
+        ObjectLockAndEncryption old = found.attributes().protection();
+        ObjectLockAndEncryption held = switch (change) {
             case ObjectLockChange.LegalHoldChange legalHold ->
-                new VersionProtection(old.retention(), legalHold.on(), old.encryption());
+                new ObjectLockAndEncryption(old.retention(), legalHold.on(), old.encryption());
             case ObjectLockChange.RetentionChange retention ->
-                new VersionProtection(retention.retention(), old.legalHold(), old.encryption());
+                new ObjectLockAndEncryption(retention.retention(), old.legalHold(), old.encryption());
         };
         replace(bucket, found, found.attributes().with(held));
         return found.version();
@@ -415,7 +415,7 @@ public final class MemoryObjects implements ObjectCatalogue {
                 && !bypassGovernance) {
             throw refused(ServiceFailure.Kind.DENIED, "OBJECT_LOCKED");
         }
-        VersionProtection protection =
+        ObjectLockAndEncryption protection =
                 replica.protection().with(found.attributes().protection().encryption());
         replace(
                 bucket,
@@ -505,7 +505,7 @@ public final class MemoryObjects implements ObjectCatalogue {
                         version.size(),
                         version.etag(),
                         version.modified(),
-                        version.attributes().header(ObjectHeader.STORAGE_CLASS),
+                        version.attributes().header(StoredHttpHeader.STORAGE_CLASS),
                         version.checksums().stream()
                                 .map(stored -> stored.checksum().algorithm())
                                 .toList(),

@@ -1,11 +1,11 @@
 package dev.anvil.gateway.memory;
 
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.NewBucket;
-import dev.anvil.gateway.catalogue.StagingBuckets;
+import dev.anvil.gateway.catalogue.StagingBucketCatalogue;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import java.util.HashMap;
@@ -14,7 +14,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Staging buckets as ordinary buckets of another tenant. */
-public final class MemoryStagingBuckets implements StagingBuckets {
+public final class MemoryStagingBuckets implements StagingBucketCatalogue {
     private final Map<BucketId, Bucket> open = new HashMap<>();
     private final MemoryBuckets buckets;
     private final MemoryObjects objects;
@@ -41,7 +41,8 @@ public final class MemoryStagingBuckets implements StagingBuckets {
     public void publish(BucketId staging, Bucket target, @Nullable Retention retention, String caller) {
         objects.removeAll(staging)
                 .values()
-                .forEach(versions -> objects.add(target.id(), (ObjectVersion) versions.getFirst(), Preconditions.NONE));
+                .forEach(versions ->
+                        objects.add(target.id(), (ObjectVersion) versions.getFirst(), WritePreconditions.NONE));
         delete(staging);
     }
 

@@ -22,7 +22,7 @@ import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.xml.XmlWriter;
 import dev.anvil.signature.AccessKey;
 import java.io.ByteArrayOutputStream;
@@ -106,7 +106,7 @@ class MinioAdminOperationsTest {
                 iam,
                 _ -> Optional.of(credential),
                 cipher,
-                new ServerInformation(
+                new AdminInfoOperation(
                         () -> cluster, new MemoryBuckets(InstantSource.system()), new MemoryUsage(), region));
         try {
             S3Response response = api.execute(new MinioAdminRequest(
@@ -114,7 +114,7 @@ class MinioAdminOperationsTest {
                     Instant.EPOCH,
                     new RequestOrigin("http", "localhost", "/", "127.0.0.1", region, false),
                     operation,
-                    Parameters.parse(query),
+                    QueryParameters.parse(query),
                     body,
                     new AccessKey<>(
                             List.of(SECRET),

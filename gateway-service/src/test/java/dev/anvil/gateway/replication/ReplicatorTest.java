@@ -8,7 +8,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
-import dev.anvil.copier.ReplicatedBucket;
+import dev.anvil.copier.ReplicationSourceAndTarget;
 import dev.anvil.copier.VersionCopier;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.model.BucketId;
@@ -75,8 +75,8 @@ class ReplicatorTest {
         }
 
         @Override
-        public ReplicatedBucket bucket(BucketId id) {
-            return new ReplicatedBucket(
+        public ReplicationSourceAndTarget bucket(BucketId id) {
+            return new ReplicationSourceAndTarget(
                     "photos",
                     new ReplicationTarget(URI.create("http://127.0.0.1:1"), "copies", "eu", "key", "secret", true));
         }
@@ -85,7 +85,8 @@ class ReplicatorTest {
     @Test
     void warningNamesTheBucketWhoseOtherStoreCannotBeUsed() throws Exception {
         try (MemoryGateway gateway = new MemoryGateway();
-                TargetClients clients = new TargetClients(new TrustedAuthorities("ANVIL_REPLICATION_CA", ""))) {
+                ReplicationTargetS3Clients clients =
+                        new ReplicationTargetS3Clients(new TrustedAuthorities("ANVIL_REPLICATION_CA", ""))) {
             gateway.send("PUT", "/photos");
             gateway.send("PUT", "/photos/cat.jpg", "content");
             Bucket bucket = gateway.buckets.find(new BucketName("photos")).orElseThrow();

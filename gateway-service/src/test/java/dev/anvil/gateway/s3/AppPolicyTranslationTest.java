@@ -35,7 +35,7 @@ class AppPolicyTranslationTest {
         }
 
         assertThat(new AppPolicy(action.policyName(), "*").iamActions())
-                .as("the table in AppPolicyActions")
+                .as("the table in AppToIamActionMapping")
                 .hasSameElementsAs(all.stream()
                         .filter(permission -> permission.action() == action)
                         .map(RequiredPermission::policyAction)

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.Method;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import java.util.HashMap;
 import java.util.List;
@@ -192,7 +192,7 @@ class OperationRouterTest {
         return OperationRouter.route(
                 Method.of(method).orElseThrow(),
                 target,
-                Parameters.parse(question < 0 ? null : uri.substring(question + 1)),
+                QueryParameters.parse(question < 0 ? null : uri.substring(question + 1)),
                 RequestHeaders.of(headers));
     }
 }

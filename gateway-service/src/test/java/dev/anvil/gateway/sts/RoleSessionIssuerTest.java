@@ -7,7 +7,7 @@ import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.CallerConditionKeys;
-import dev.anvil.gateway.auth.SessionTokens;
+import dev.anvil.gateway.auth.SessionTokenCodec;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.catalogue.Role;
@@ -45,8 +45,8 @@ class RoleSessionIssuerTest {
     private static final String TRUSTED = "'Principal':{'AWS':'" + EVE.user().arn() + "'},'Action':'sts:AssumeRole'";
 
     private final Map<String, Role> roles = new HashMap<>();
-    private final SessionTokens tokens =
-            new SessionTokens(List.of("0123456789abcdef"), InstantSource.fixed(NOW), LargeMemory.account());
+    private final SessionTokenCodec tokens =
+            new SessionTokenCodec(List.of("0123456789abcdef"), InstantSource.fixed(NOW), LargeMemory.account());
     private final AccessKeyResolver keys =
             new AccessKeyResolver(_ -> Optional.of(EVE), id -> Optional.ofNullable(roles.get(id)), tokens);
     private final RoleSessionIssuer sessions = new RoleSessionIssuer(

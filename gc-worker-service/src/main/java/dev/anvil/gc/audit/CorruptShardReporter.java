@@ -33,13 +33,13 @@ final class CorruptShardReporter {
 
     private final Map<DriveId, CorruptionReport> lastReports = new HashMap<>();
     private final ShardPlacementClient placements;
-    private final ShardDamageClient damageClient;
+    private final DriveShardInspectionClient damageClient;
     private final Supplier<Set<DriveId>> ownDrives;
     private final InstantSource clock;
 
     CorruptShardReporter(
             ShardPlacementClient placements,
-            ShardDamageClient damageClient,
+            DriveShardInspectionClient damageClient,
             Supplier<Set<DriveId>> driveToWorkerAssignment,
             InstantSource clock) {
         this.placements = placements;
@@ -54,7 +54,7 @@ final class CorruptShardReporter {
 
     private void report(DriveId drive) {
         try {
-            ShardDamageClient.Report report = damageClient.report(drive);
+            DriveShardInspectionClient.Report report = damageClient.report(drive);
             placements.noteSeenEpoch(drive, report.epoch());
             List<ShardId> corrupt = report.corrupt();
             CorruptionReport last = lastReports.get(drive);

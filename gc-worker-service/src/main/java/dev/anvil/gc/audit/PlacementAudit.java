@@ -26,7 +26,7 @@ final class PlacementAudit {
     private static final Logger LOG = LoggerFactory.getLogger(PlacementAudit.class);
 
     private final ShardPlacementClient placements;
-    private final ShardDamageClient damageClient;
+    private final DriveShardInspectionClient damageClient;
     private final LostDriveDetector lostDrives;
     private final Supplier<Set<DriveId>> writableDrives;
     private final PlacementAuditSettings settings;
@@ -35,7 +35,7 @@ final class PlacementAudit {
 
     PlacementAudit(
             ShardPlacementClient placements,
-            ShardDamageClient damageClient,
+            DriveShardInspectionClient damageClient,
             LostDriveDetector lostDrives,
             Supplier<Set<DriveId>> writableDrives,
             PlacementAuditSettings settings) {

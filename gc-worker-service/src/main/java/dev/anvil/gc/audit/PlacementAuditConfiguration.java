@@ -36,7 +36,7 @@ class PlacementAuditConfiguration {
     @Bean
     BackgroundTask placementAudit(
             ShardPlacementClient placements,
-            ShardDamageClient damageClient,
+            DriveShardInspectionClient damageClient,
             DrivesInUseReporter lostDriveReporter,
             LostDriveDetector lostDrives,
             MembershipLink membership,

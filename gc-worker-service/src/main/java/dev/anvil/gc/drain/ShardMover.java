@@ -9,7 +9,7 @@ import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardPlacement;
-import dev.anvil.placement.Relocation;
+import dev.anvil.placement.ShardRelocationPlan;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -58,7 +58,7 @@ final class ShardMover {
         }
         List<String> refusals = new ArrayList<>();
         for (DriveId target : candidates) {
-            MoveResult result = mover.move(live, new Relocation(layout.scheme(), Map.of(slot, target)), false);
+            MoveResult result = mover.move(live, new ShardRelocationPlan(layout.scheme(), Map.of(slot, target)), false);
             if (!(result instanceof MoveResult.Refused refused)) {
                 return result;
             }

@@ -1,7 +1,7 @@
 package dev.anvil.gc.expire;
 
 import dev.anvil.catalogue.DeletionRequest;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.lifecycle.LifecycleDueTimeCalculator;
 import dev.anvil.catalogue.lifecycle.LifecycleRules;
 import dev.anvil.catalogue.listing.ListEntry;
@@ -121,8 +121,8 @@ final class ExpirationEvaluator {
      */
     private static DeletionRequest deletion(ObjectSummary version, @Nullable VersionId versionId) {
         ETag etag = version.etag();
-        Preconditions unchanged =
-                new Preconditions(etag == null ? null : etag.value(), null, null, version.modified(), null);
+        WritePreconditions unchanged =
+                new WritePreconditions(etag == null ? null : etag.value(), null, null, version.modified(), null);
         return new DeletionRequest(version.key(), versionId, unchanged);
     }
 }

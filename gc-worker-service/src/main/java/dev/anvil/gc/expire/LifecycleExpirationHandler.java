@@ -8,7 +8,7 @@ import dev.anvil.catalogue.listing.UploadPage;
 import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.catalogue.queue.Task;
-import dev.anvil.gc.expire.BucketContentsClient.BucketLifecycle;
+import dev.anvil.gc.expire.LifecycleCatalogueClient.BucketLifecycle;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.TaskHandler;
 import dev.anvil.gc.lease.TaskOutcome;
@@ -26,12 +26,12 @@ import org.springframework.stereotype.Component;
 @Component
 @EnableConfigurationProperties(LifecycleExpirationSettings.class)
 final class LifecycleExpirationHandler implements TaskHandler {
-    private final BucketContentsClient contents;
+    private final LifecycleCatalogueClient contents;
     private final LifecycleExpirationSettings settings;
     private final InstantSource clock;
 
     LifecycleExpirationHandler(
-            BucketContentsClient contents, LifecycleExpirationSettings settings, InstantSource clock) {
+            LifecycleCatalogueClient contents, LifecycleExpirationSettings settings, InstantSource clock) {
         this.contents = contents;
         this.settings = settings;
         this.clock = clock;

@@ -44,14 +44,14 @@ final class HistorySpaceGuard implements BackgroundTask.Work {
     private record Pending(Instant until, long bytes) {}
 
     private final Deque<Pending> pending = new ArrayDeque<>();
-    private final HistoryClient history;
+    private final OldestHistoryDeleter history;
     private final NodeId self;
     private final Supplier<ClusterView> views;
     private final Duration untilFree;
     private final InstantSource clock;
 
     HistorySpaceGuard(
-            HistoryClient history,
+            OldestHistoryDeleter history,
             NodeId self,
             Supplier<ClusterView> views,
             HistorySpaceSettings settings,
@@ -76,7 +76,7 @@ final class HistorySpaceGuard implements BackgroundTask.Work {
         if (bytes <= 0) {
             return PAUSE;
         }
-        HistoryClient.Dropped dropped = history.dropOldest(bytes);
+        OldestHistoryDeleter.Dropped dropped = history.dropOldest(bytes);
         if (dropped.bytes() == 0) {
             return PAUSE;
         }

@@ -2,12 +2,12 @@ package dev.anvil.gc.peer;
 
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
-import dev.anvil.blob.peer.CatalogueStampProtoConverter;
+import dev.anvil.blob.peer.CatalogueIdAndEpochProtoConverter;
 import dev.anvil.blob.peer.DriveAddresses;
 import dev.anvil.catalogue.peer.IdBytesConverter;
-import dev.anvil.gc.audit.ShardDamageClient;
+import dev.anvil.gc.audit.DriveShardInspectionClient;
 import dev.anvil.gc.sweep.DriveContentsClient;
-import dev.anvil.model.CatalogueStamp;
+import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
@@ -34,19 +34,19 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Asks the storage node that currently has the drive about its contents. */
-final class GrpcDriveContentsClient implements DriveContentsClient, ShardDamageClient, AutoCloseable {
+final class GrpcDriveContentsClient implements DriveContentsClient, DriveShardInspectionClient, AutoCloseable {
     private static final int MAX_CHECKED = 10_000;
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     private final ServiceChannelFactory channels;
     private final DriveAddresses addresses;
-    private final Supplier<CatalogueStamp> catalogue;
+    private final Supplier<CatalogueIdAndEpoch> catalogue;
 
     /** One channel per storage node. */
     private final Map<HostPort, ManagedChannel> open = new ConcurrentHashMap<>();
 
     GrpcDriveContentsClient(
-            ServiceChannelFactory channels, DriveAddresses addresses, Supplier<CatalogueStamp> catalogue) {
+            ServiceChannelFactory channels, DriveAddresses addresses, Supplier<CatalogueIdAndEpoch> catalogue) {
         this.channels = channels;
         this.addresses = addresses;
         this.catalogue = catalogue;
@@ -57,7 +57,7 @@ final class GrpcDriveContentsClient implements DriveContentsClient, ShardDamageC
         ListShardsRequest.Builder request = ListShardsRequest.newBuilder()
                 .setDriveId(drive.toString())
                 .setLimit(limit)
-                .setCatalogue(CatalogueStampProtoConverter.message(catalogue.get()));
+                .setCatalogue(CatalogueIdAndEpochProtoConverter.message(catalogue.get()));
         after.ifPresent(shard -> request.setAfter(IdBytesConverter.of(shard)));
         ListShardsResponse response = call(drive, "listed", node -> node.listShards(request.build()));
         return new Page(
@@ -73,7 +73,7 @@ final class GrpcDriveContentsClient implements DriveContentsClient, ShardDamageC
         for (int from = 0; from < shards.size(); from += MAX_CHECKED) {
             CheckShardsRequest request = CheckShardsRequest.newBuilder()
                     .setDriveId(drive.toString())
-                    .setCatalogue(CatalogueStampProtoConverter.message(catalogue.get()))
+                    .setCatalogue(CatalogueIdAndEpochProtoConverter.message(catalogue.get()))
                     .addAllShardIds(IdBytesConverter.ofShards(
                             shards.subList(from, Math.min(shards.size(), from + MAX_CHECKED))))
                     .build();

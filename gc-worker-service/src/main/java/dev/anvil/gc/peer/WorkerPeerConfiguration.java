@@ -9,7 +9,7 @@ import dev.anvil.blob.CodingKernelSettingParser;
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.peer.DriveAddresses;
 import dev.anvil.blob.peer.GrpcDrivesClient;
-import dev.anvil.catalogue.peer.CatalogueStampCache;
+import dev.anvil.catalogue.peer.CatalogueIdAndEpochCache;
 import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
 import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
 import dev.anvil.erasure.ErasureCoderFactory;
@@ -39,7 +39,7 @@ import org.springframework.context.annotation.Import;
 /** Creates the clients of the other services. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({WorkerCatalogueSettings.class, ErasureCoderSettings.class})
-@Import({GrpcObjectCatalogue.class, GrpcUploadCatalogue.class, CatalogueStampCache.class})
+@Import({GrpcObjectCatalogue.class, GrpcUploadCatalogue.class, CatalogueIdAndEpochCache.class})
 class WorkerPeerConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerPeerConfiguration.class);
     /** Deletions must not rely on an outdated epoch. Without a recent one the worker does nothing. */
@@ -92,7 +92,7 @@ class WorkerPeerConfiguration {
             ServiceChannelFactory channels,
             DriveAddresses addresses,
             BufferPool buffers,
-            CatalogueStampCache catalogueStamp) {
+            CatalogueIdAndEpochCache catalogueStamp) {
         return new GrpcDrivesClient(
                 channels,
                 addresses,
@@ -103,7 +103,7 @@ class WorkerPeerConfiguration {
 
     @Bean
     GrpcDriveContentsClient driveContents(
-            ServiceChannelFactory channels, DriveAddresses addresses, CatalogueStampCache catalogueStamp) {
+            ServiceChannelFactory channels, DriveAddresses addresses, CatalogueIdAndEpochCache catalogueStamp) {
         return new GrpcDriveContentsClient(channels, addresses, () -> catalogueStamp.notOlderThan(MAX_STAMP_AGE));
     }
 

@@ -19,7 +19,7 @@ import dev.anvil.model.task.RebalanceRangeId;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.placement.RebalanceDrive;
 import dev.anvil.placement.RebalancePlanner;
-import dev.anvil.placement.Relocation;
+import dev.anvil.placement.ShardRelocationPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -55,7 +55,7 @@ final class RebalanceHandler implements TaskHandler {
         EVEN_DRIVES
     }
 
-    private record Move(BlobStatus.Live blob, Relocation relocation) {}
+    private record Move(BlobStatus.Live blob, ShardRelocationPlan relocation) {}
 
     /** Processes a page of blobs, and returns whether the scan should continue. */
     @FunctionalInterface
@@ -117,7 +117,7 @@ final class RebalanceHandler implements TaskHandler {
         private final RebalanceRangeId id;
         private final UnfinishedBlobRange range;
         private final LeaseCheck lease;
-        private final RangeProgressReporter reporter;
+        private final RebalanceProgressReporter reporter;
         private final Map<DriveId, Long> loads = new HashMap<>();
 
         /** The loads without the blobs that need a better layout. */
@@ -134,7 +134,7 @@ final class RebalanceHandler implements TaskHandler {
             this.id = id;
             this.range = range;
             this.lease = lease;
-            this.reporter = new RangeProgressReporter(catalogue, id, clock);
+            this.reporter = new RebalanceProgressReporter(catalogue, id, clock);
         }
 
         TaskOutcome run() throws InterruptedException {
@@ -177,7 +177,7 @@ final class RebalanceHandler implements TaskHandler {
                 RebalancePlanner planner = planner(drives.get(), new HashMap<>());
                 for (BlobStatus.Live blob : page) {
                     BlobLayout layout = blob.layout();
-                    Optional<Relocation> relocation = planner.improveLayout(layout);
+                    Optional<ShardRelocationPlan> relocation = planner.improveLayout(layout);
                     estimate(relocation, layout);
                     add(layout, loads);
                     if (relocation.isEmpty()) {
@@ -206,7 +206,7 @@ final class RebalanceHandler implements TaskHandler {
             }
         }
 
-        private void estimate(Optional<Relocation> relocation, BlobLayout blob) {
+        private void estimate(Optional<ShardRelocationPlan> relocation, BlobLayout blob) {
             // An empty blob counts too, since a scan for nothing is skipped.
             relocation.ifPresent(planned -> plannedBytes += Math.max(1, planned.bytes(blob.length())));
         }
@@ -236,7 +236,7 @@ final class RebalanceHandler implements TaskHandler {
             List<Move> batch = new ArrayList<>();
             while (rest.hasNext() && batch.size() < settings.concurrency()) {
                 BlobStatus.Live blob = rest.next();
-                Optional<Relocation> relocation = switch (goal) {
+                Optional<ShardRelocationPlan> relocation = switch (goal) {
                     case LAYOUT -> planner.improveLayout(blob.layout());
                     case EVEN_DRIVES -> planner.evenOut(blob.layout());
                 };

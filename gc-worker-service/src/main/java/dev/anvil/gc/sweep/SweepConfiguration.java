@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Configuration;
 class SweepConfiguration {
     @Bean
     BackgroundTask sweepTask(
-            DriveSweep sweep, SweepSettings settings, DriveToWorkerAssignment drives, InstantSource clock) {
+            OrphanedShardSweep sweep, SweepSettings settings, DriveToWorkerAssignment drives, InstantSource clock) {
         RandomGenerator random = () -> ThreadLocalRandom.current().nextLong();
         SweepScheduler schedule = new SweepScheduler(sweep, drives, settings.every(), clock, random);
         return new BackgroundTask("sweeps", () -> {

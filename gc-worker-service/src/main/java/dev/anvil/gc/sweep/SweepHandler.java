@@ -11,9 +11,9 @@ import org.springframework.stereotype.Component;
 /** Executes a sweep that an operator requested. */
 @Component
 final class SweepHandler implements TaskHandler {
-    private final DriveSweep sweep;
+    private final OrphanedShardSweep sweep;
 
-    SweepHandler(DriveSweep sweep) {
+    SweepHandler(OrphanedShardSweep sweep) {
         this.sweep = sweep;
     }
 

@@ -40,7 +40,7 @@ class CorruptShardReporterTest {
         assertThat(reports).hasSize(3);
     }
 
-    private final class Drives implements ShardDamageClient {
+    private final class Drives implements DriveShardInspectionClient {
         @Override
         public Set<ShardId> missing(DriveId asked, List<ShardId> shards) {
             throw new UnsupportedOperationException("only the audit looks for missing shards");

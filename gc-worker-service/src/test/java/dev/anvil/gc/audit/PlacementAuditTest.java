@@ -260,7 +260,7 @@ class PlacementAuditTest {
         return ClusterView.of(1, false, List.of(node), Set.of(), lostSince);
     }
 
-    private final class Checks implements ShardDamageClient {
+    private final class Checks implements DriveShardInspectionClient {
         @Override
         public Set<ShardId> missing(DriveId drive, List<ShardId> shards) {
             Set<ShardId> known = missing.getOrDefault(drive, Set.of());

@@ -38,7 +38,7 @@ final class LifecycleExpirationHandlerTest {
      * Returns two entries per page, so that every page boundary is tested. As in the catalogue, a page starts after a
      * version.
      */
-    private static final class FakeContents implements BucketContentsClient {
+    private static final class FakeContents implements LifecycleCatalogueClient {
         private static final int SMALL_PAGE = 2;
 
         private final List<ObjectSummary> versions = new ArrayList<>();

@@ -95,9 +95,9 @@ class HistorySpaceGuardTest {
     }
 
     private HistorySpaceGuard guard(NodeId worker) {
-        HistoryClient history = bytes -> {
+        OldestHistoryDeleter history = bytes -> {
             requested.add(bytes);
-            return new HistoryClient.Dropped(bytes, false);
+            return new OldestHistoryDeleter.Dropped(bytes, false);
         };
         return new HistorySpaceGuard(
                 history, worker, () -> view, new HistorySpaceSettings(Duration.ofSeconds(30)), () -> now);

@@ -24,7 +24,7 @@ class SweepSchedulerTest {
     private boolean failing;
 
     private final SweepScheduler schedule = new SweepScheduler(
-            new DriveSweep(
+            new OrphanedShardSweep(
                     new FakeCatalogue(),
                     (drive, _, _) -> {
                         swept.add(drive);

@@ -14,7 +14,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes new blobs to drives, stripe by stripe. {@link BlobWrite} encodes and sends the stripes. Thread-safe. */
+/** Writes new blobs to drives, stripe by stripe. {@link InProgressBlobWrite} encodes and sends the stripes. Thread-safe. */
 public final class BlobWriter {
     private static final Logger LOG = LoggerFactory.getLogger(BlobWriter.class);
 
@@ -74,7 +74,7 @@ public final class BlobWriter {
             boolean singleStripe = count < stripeBytes;
             int length = count;
             RedundancyScheme chosen = count <= context.settings().smallBytes() ? scheme.asCopies() : scheme;
-            BlobWrite write = new BlobWrite(context, blob, chosen, drives, attempt);
+            InProgressBlobWrite write = new InProgressBlobWrite(context, blob, chosen, drives, attempt);
             try (write) {
                 // A short stripe is the last one and is sealed in the same message.
                 write.writeStripe(data, count, count < stripeBytes);

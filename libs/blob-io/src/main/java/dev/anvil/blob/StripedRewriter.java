@@ -45,7 +45,8 @@ final class StripedRewriter implements BlobRewriter {
         int stripeBytes = scheme.data() * context.settings().unitBytes();
         byte[] data = context.buffers().acquire(stripeBytes);
         // Ids that are derived from the id of the blob would be as old as the blob, which rule C refuses.
-        try (BlobWrite write = new BlobWrite(context, BlobId.create(clock.instant()), scheme, drives, 0)) {
+        try (InProgressBlobWrite write =
+                new InProgressBlobWrite(context, BlobId.create(clock.instant()), scheme, drives, 0)) {
             ByteBuffer stripe = ByteBuffer.wrap(data, 0, stripeBytes);
             reader.read(blob, ByteRange.whole(blob.length()), bytes -> append(bytes, stripe, data, write), damage);
             write.writeStripe(data, stripe.position(), true);
@@ -59,7 +60,7 @@ final class StripedRewriter implements BlobRewriter {
         }
     }
 
-    private static void append(ByteBuffer bytes, ByteBuffer stripe, byte[] data, BlobWrite write) {
+    private static void append(ByteBuffer bytes, ByteBuffer stripe, byte[] data, InProgressBlobWrite write) {
         while (bytes.hasRemaining()) {
             int count = Math.min(bytes.remaining(), stripe.remaining());
             stripe.put(bytes.slice(bytes.position(), count));

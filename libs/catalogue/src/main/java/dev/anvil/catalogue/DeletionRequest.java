@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 public record DeletionRequest(
         ObjectKey key,
         @Nullable VersionId version,
-        Preconditions preconditions,
+        WritePreconditions preconditions,
         boolean bypassGovernance,
-        @Nullable OriginalVersion original) {
-    public DeletionRequest(ObjectKey key, @Nullable VersionId version, Preconditions preconditions) {
+        @Nullable ReplicaSourceVersion original) {
+    public DeletionRequest(ObjectKey key, @Nullable VersionId version, WritePreconditions preconditions) {
         this(key, version, preconditions, false, null);
     }
 

@@ -18,6 +18,6 @@ public record ObjectCommit(
         VersionId version,
         UncommittedContent content,
         ObjectAttributes attributes,
-        Preconditions preconditions,
+        WritePreconditions preconditions,
         @Nullable AppId writtenBy,
-        @Nullable OriginalVersion original) {}
+        @Nullable ReplicaSourceVersion original) {}

@@ -14,11 +14,11 @@ public record ObjectCopyCommit(
         BucketId sourceBucket,
         ObjectKey sourceKey,
         @Nullable VersionId sourceVersion,
-        Preconditions sourcePreconditions,
+        WritePreconditions sourcePreconditions,
         BucketId bucket,
         ObjectKey key,
         VersionId version,
         @Nullable ObjectAttributes attributes,
         @Nullable List<Tag> tags,
-        Preconditions preconditions,
+        WritePreconditions preconditions,
         @Nullable AppId writtenBy) {}

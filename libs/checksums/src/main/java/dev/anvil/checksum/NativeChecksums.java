@@ -1,11 +1,11 @@
 package dev.anvil.checksum;
 
-import dev.anvil.nativecode.NativeLibraryLoadResult;
+import dev.anvil.nativecode.BundledNativeLibraries;
 import java.util.List;
 
 /** JNI bindings of the native checksums. The callers in this package check the arguments. */
 final class NativeChecksums {
-    private static final NativeLibraryLoadResult LIBRARY = NativeLibraryLoadResult.load(
+    private static final BundledNativeLibraries LIBRARY = BundledNativeLibraries.load(
             NativeChecksums.class,
             List.of("libanvilchecksums.so"),
             "native checksums",

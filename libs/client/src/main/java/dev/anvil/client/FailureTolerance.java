@@ -4,7 +4,7 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.placement.DriveState;
-import dev.anvil.placement.FailureToleranceSample;
+import dev.anvil.placement.FailureToleranceEstimator;
 import dev.anvil.placement.PlacementDrive;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public record FailureTolerance(
             return Optional.empty();
         }
         RedundancyScheme scheme = RedundancyScheme.forDrives(Math.max(1, drives.size() - lost));
-        FailureToleranceSample sample = new FailureToleranceSample(drives, scheme);
+        FailureToleranceEstimator sample = new FailureToleranceEstimator(drives, scheme);
         int perNode = sample.maxShardsPerNode();
         int missingShards = missing.values().stream()
                 .mapToInt(count -> Math.min(count, perNode))

@@ -1,12 +1,12 @@
 package dev.anvil.erasure;
 
-import dev.anvil.nativecode.NativeLibraryLoadResult;
+import dev.anvil.nativecode.BundledNativeLibraries;
 import java.util.List;
 import java.util.Optional;
 
 /** A token that exists only if ISA-L and its JNI bridge are loaded. */
 final class BundledIsaL {
-    private static final NativeLibraryLoadResult LIBRARY = NativeLibraryLoadResult.load(
+    private static final BundledNativeLibraries LIBRARY = BundledNativeLibraries.load(
             BundledIsaL.class,
             List.of("libisal.so.2", "libanvilerasure.so"),
             "ISA-L",

@@ -4,7 +4,7 @@ package dev.anvil.erasure;
  * Encodes and reconstructs one stripe of {@code dataUnits + parityUnits} units of equal length. Positions count data
  * units first, then parity units. Thread-safe; obtained from {@link ErasureCoderFactory#coder}.
  */
-public sealed interface ErasureCoder permits PlainCopyCoder, MatrixCoder {
+public sealed interface ErasureCoder permits PlainCopyCoder, ReedSolomonCoder {
     /** The maximum number of units in a stripe. Sets of positions are the bits of an {@code int}. */
     int MAX_UNITS = 32;
 

@@ -94,7 +94,7 @@ public final class ErasureCoderFactory {
     }
 
     private static byte[][] parityOfCheckStripe(CodingKernel kernel) {
-        ErasureCoder coder = new MatrixCoder(kernel, 8, 4);
+        ErasureCoder coder = new ReedSolomonCoder(kernel, 8, 4);
         byte[][] data = new byte[coder.dataUnits()][CHECK_LENGTH];
         byte[][] parity = new byte[coder.parityUnits()][CHECK_LENGTH];
         Random random = new Random(1);
@@ -131,7 +131,7 @@ public final class ErasureCoderFactory {
                 new UnitCounts(dataUnits, parityUnits),
                 units -> units.dataUnits() == 1
                         ? new PlainCopyCoder(units.parityUnits())
-                        : new MatrixCoder(kernel, units.dataUnits(), units.parityUnits()));
+                        : new ReedSolomonCoder(kernel, units.dataUnits(), units.parityUnits()));
     }
 
     /**

@@ -43,9 +43,9 @@ final class PlainJavaKernel implements CodingKernel {
     private record WordProduct(int[][][] subsets) implements Product {
         @Override
         public void apply(UnitBuffer[] sources, UnitBuffer[] targets, int length) {
-            SubsetSums sums = new SubsetSums(1 << Math.min(GROUP_SIZE, sources.length), length);
-            for (int start = 0; start < length; start += SubsetSums.BYTES) {
-                int count = Math.min(SubsetSums.BYTES, length - start);
+            SourceXorCombinations sums = new SourceXorCombinations(1 << Math.min(GROUP_SIZE, sources.length), length);
+            for (int start = 0; start < length; start += SourceXorCombinations.BYTES) {
+                int count = Math.min(SourceXorCombinations.BYTES, length - start);
                 for (int group = 0; group < subsets.length; group++) {
                     int first = group * GROUP_SIZE;
                     int last = Math.min(sources.length, first + GROUP_SIZE);

@@ -39,7 +39,7 @@ final class VectorKernel implements CodingKernel {
 
     @Override
     public Product prepare(Matrix coefficients) {
-        return new VectorProduct(coefficients, HalfByteTables.of(coefficients, LANES));
+        return new VectorProduct(coefficients, NibbleProductTables.of(coefficients, LANES));
     }
 
     private record VectorProduct(Matrix coefficients, byte[] tables) implements Product {

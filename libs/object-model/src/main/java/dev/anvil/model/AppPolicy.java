@@ -28,7 +28,7 @@ public record AppPolicy(String action, String resource) {
 
     /** Returns the actions of IAM that the action stands for; none if it is unknown. */
     public List<String> iamActions() {
-        return AppPolicyActions.of(action);
+        return AppToIamActionMapping.of(action);
     }
 
     /** Returns the name of the inline policy, such as {@code object-read-photos-all-5d41402a}. */
@@ -50,12 +50,13 @@ public record AppPolicy(String action, String resource) {
             statements.add(allow(all ? List.of("*") : actions, "*", ""));
         } else {
             statements.add(allow(all ? List.of("s3:*", "policy:grant") : actions, ARN + pattern(resource), ""));
-            if (actions.contains(AppPolicyActions.LIST_BUCKETS)) {
+            if (actions.contains(AppToIamActionMapping.LIST_BUCKETS)) {
                 // The resource of the account has an asterisk in the place of the bucket.
-                statements.add(allow(List.of(AppPolicyActions.LIST_BUCKETS), ARN + literal("*"), ""));
+                statements.add(allow(List.of(AppToIamActionMapping.LIST_BUCKETS), ARN + literal("*"), ""));
             }
-            List<String> listings =
-                    actions.stream().filter(AppPolicyActions.LISTINGS::contains).toList();
+            List<String> listings = actions.stream()
+                    .filter(AppToIamActionMapping.LISTINGS::contains)
+                    .toList();
             int slash = resource.indexOf('/');
             if (slash >= 0 && !listings.isEmpty()) {
                 statements.add(allow(

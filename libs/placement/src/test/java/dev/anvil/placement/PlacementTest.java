@@ -238,7 +238,7 @@ final class PlacementTest {
     }
 
     private static int toleratedNodeFailures(List<PlacementDrive> drives, RedundancyScheme scheme) {
-        return new FailureToleranceSample(drives, scheme).toleratedFailures(PlacementDrive::node, scheme.parity());
+        return new FailureToleranceEstimator(drives, scheme).toleratedFailures(PlacementDrive::node, scheme.parity());
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.anvil.select;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.select.sql.AttributePath;
-import dev.anvil.select.sql.EvaluationLimit;
+import dev.anvil.select.sql.PerRecordWorkLimit;
 import dev.anvil.select.sql.Row;
 import dev.anvil.select.sql.Value;
 import java.io.FilterInputStream;
@@ -138,7 +138,7 @@ final class JsonRowReader implements RowReader {
         private static final String ITSELF = "_1";
 
         @Override
-        public Value get(AttributePath path, EvaluationLimit evaluationLimit) {
+        public Value get(AttributePath path, PerRecordWorkLimit evaluationLimit) {
             JsonNode node = value;
             for (int i = 0; i < path.steps().size(); i++) {
                 AttributePath.Step step = path.steps().get(i);

@@ -7,8 +7,8 @@ import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.CredentialServerInterceptor;
-import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.failure.GrpcServerExceptionHandler;
 import dev.anvil.runtime.memory.MemoryAccountMeters;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -70,13 +70,13 @@ public class ServiceRuntimeAutoConfiguration {
     }
 
     @Bean
-    ServiceCredential serviceCredential(ClusterSecret secret, InstantSource clock) {
-        return new ServiceCredential(secret, clock);
+    ClusterSecretProof serviceCredential(ClusterSecret secret, InstantSource clock) {
+        return new ClusterSecretProof(secret, clock);
     }
 
     @Bean
     ServiceChannelFactory serviceChannels(
-            ServiceCredential credential,
+            ClusterSecretProof credential,
             ObjectProvider<InProcessServerRegistry> local,
             ObjectProvider<ClusterTls> tls,
             ObjectProvider<RequestTracer> traces) {
@@ -131,7 +131,7 @@ public class ServiceRuntimeAutoConfiguration {
     @GlobalServerInterceptor
     @Order(0)
     CredentialServerInterceptor credentialServerInterceptor(
-            ServiceCredential credential, ClientFacingGrpcServices publicServices) {
+            ClusterSecretProof credential, ClientFacingGrpcServices publicServices) {
         return new CredentialServerInterceptor(credential, publicServices);
     }
 

@@ -14,6 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record AuthenticatedRequest<O>(
         @Nullable O signer,
-        PayloadVerification payloadVerification,
+        PayloadSigningMode payloadVerification,
         RequestHeaders headers,
         boolean presignedWithSigV2) {}

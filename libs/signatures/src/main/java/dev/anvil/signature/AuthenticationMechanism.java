@@ -2,7 +2,7 @@ package dev.anvil.signature;
 
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 
 /** The ways in which a request can be authenticated. */
 enum AuthenticationMechanism {
@@ -36,7 +36,7 @@ enum AuthenticationMechanism {
                 : invalidArgument("Unsupported Authorization Type", authorization);
     }
 
-    private static AuthenticationMechanism inQuery(Parameters parameters) {
+    private static AuthenticationMechanism inQuery(QueryParameters parameters) {
         if (parameters.contains(SigV4PresignedUrlParser.ALGORITHM)
                 || parameters.contains(SigV4PresignedUrlParser.SIGNATURE)) {
             return SIGV4_QUERY;

@@ -4,7 +4,7 @@ import dev.anvil.model.RegionName;
 import dev.anvil.model.crypto.Hashes;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.RequestHeaders;
 import java.time.Duration;
@@ -149,7 +149,7 @@ public final class Authenticator<O> {
     }
 
     /** For requests that have no signing key for chunks. */
-    private static PayloadVerification payloadVerificationWithoutKey(SignedRequest request) {
+    private static PayloadSigningMode payloadVerificationWithoutKey(SignedRequest request) {
         String payload =
                 request.headers().first(ContentSha256HeaderParser.HEADER).orElse(ContentSha256HeaderParser.UNSIGNED);
         return ContentSha256HeaderParser.payloadVerification(payload, () -> {
@@ -161,7 +161,7 @@ public final class Authenticator<O> {
     private AccessKey<O> findKey(String accessKeyId, SignedRequest request) {
         String token = request.headers().get(SECURITY_TOKEN);
         for (int i = 0; token == null && i < request.parameters().all().size(); i++) {
-            Parameters.Parameter parameter = request.parameters().all().get(i);
+            QueryParameters.Parameter parameter = request.parameters().all().get(i);
             if (parameter.name().equalsIgnoreCase(SECURITY_TOKEN)) {
                 token = parameter.value();
             }

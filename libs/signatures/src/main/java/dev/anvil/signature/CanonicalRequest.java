@@ -1,7 +1,7 @@
 package dev.anvil.signature;
 
-import dev.anvil.s3.http.Parameters.Parameter;
 import dev.anvil.s3.http.PercentDecoder;
+import dev.anvil.s3.http.QueryParameters.Parameter;
 import dev.anvil.s3.xml.UrlEncoding;
 import java.util.Comparator;
 import java.util.List;

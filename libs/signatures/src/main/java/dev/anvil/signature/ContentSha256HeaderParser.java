@@ -47,13 +47,13 @@ final class ContentSha256HeaderParser {
         return signed.equals(UNSIGNED) && value != null ? value : signed;
     }
 
-    static PayloadVerification payloadVerification(String value, Supplier<SigV4ChunkSignatureVerifier> verifier) {
+    static PayloadSigningMode payloadVerification(String value, Supplier<SigV4ChunkSignatureVerifier> verifier) {
         return switch (value) {
-            case UNSIGNED -> new PayloadVerification.Unsigned();
-            case "STREAMING-UNSIGNED-PAYLOAD-TRAILER" -> new PayloadVerification.UnsignedChunks();
-            case "STREAMING-AWS4-HMAC-SHA256-PAYLOAD" -> new PayloadVerification.SignedChunks(verifier.get(), false);
+            case UNSIGNED -> new PayloadSigningMode.Unsigned();
+            case "STREAMING-UNSIGNED-PAYLOAD-TRAILER" -> new PayloadSigningMode.UnsignedChunks();
+            case "STREAMING-AWS4-HMAC-SHA256-PAYLOAD" -> new PayloadSigningMode.SignedChunks(verifier.get(), false);
             case "STREAMING-AWS4-HMAC-SHA256-PAYLOAD-TRAILER" ->
-                new PayloadVerification.SignedChunks(verifier.get(), true);
+                new PayloadSigningMode.SignedChunks(verifier.get(), true);
             default -> parseHash(value);
         };
     }
@@ -73,7 +73,7 @@ final class ContentSha256HeaderParser {
         return value.length() == SHA256_DIGITS;
     }
 
-    private static PayloadVerification parseHash(String value) {
+    private static PayloadSigningMode parseHash(String value) {
         if (value.startsWith("STREAMING-AWS4-ECDSA")) {
             throw new S3ErrorException(S3ErrorCode.NOT_IMPLEMENTED, "Signatures by ECDSA are not implemented.")
                     .with("Header", HEADER);
@@ -86,6 +86,6 @@ final class ContentSha256HeaderParser {
                     HEADER,
                     value);
         }
-        return new PayloadVerification.WholeHash(value);
+        return new PayloadSigningMode.WholeHash(value);
     }
 }

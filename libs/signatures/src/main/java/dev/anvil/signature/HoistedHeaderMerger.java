@@ -1,7 +1,7 @@
 package dev.anvil.signature;
 
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters.Parameter;
+import dev.anvil.s3.http.QueryParameters.Parameter;
 import dev.anvil.s3.http.RequestHeaders;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package dev.anvil.signature;
 
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,11 +16,11 @@ record SigV2PresignedUrl(String accessKeyId, String signature, long expires) {
     static final String SIGNATURE = "Signature";
     static final String EXPIRES = "Expires";
 
-    static boolean isIn(Parameters parameters) {
+    static boolean isIn(QueryParameters parameters) {
         return parameters.contains(SIGNATURE) && parameters.contains(ACCESS_KEY_ID);
     }
 
-    static SigV2PresignedUrl parse(Parameters parameters) {
+    static SigV2PresignedUrl parse(QueryParameters parameters) {
         long expires;
         try {
             expires = Long.parseLong(parameters.first(EXPIRES).orElse(""));

@@ -2,8 +2,8 @@ package dev.anvil.signature;
 
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters;
-import dev.anvil.s3.http.Parameters.Parameter;
+import dev.anvil.s3.http.QueryParameters;
+import dev.anvil.s3.http.QueryParameters.Parameter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -80,7 +80,7 @@ final class SigV2StringToSign {
 
     private SigV2StringToSign() {}
 
-    static void rejectUnsignedParameters(Parameters parameters) {
+    static void rejectUnsignedParameters(QueryParameters parameters) {
         for (Parameter parameter : parameters.all()) {
             String name = parameter.name();
             if (!SIGNED_PARAMETERS.contains(name)

@@ -2,7 +2,7 @@ package dev.anvil.signature;
 
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +21,7 @@ final class SigV4PresignedUrlParser {
 
     private SigV4PresignedUrlParser() {}
 
-    static UnverifiedSignature parse(Parameters parameters) {
+    static UnverifiedSignature parse(QueryParameters parameters) {
         if (!ALGORITHM_NAME.equals(required(parameters, ALGORITHM))) {
             throw parameterError("X-Amz-Algorithm only supports \"AWS4-HMAC-SHA256 and AWS4-ECDSA-P256-SHA256\"");
         }
@@ -48,7 +48,7 @@ final class SigV4PresignedUrlParser {
                 UnverifiedSignature.Kind.QUERY);
     }
 
-    static Duration expires(Parameters parameters) {
+    static Duration expires(QueryParameters parameters) {
         long seconds;
         try {
             seconds = Long.parseLong(required(parameters, EXPIRES));
@@ -88,7 +88,7 @@ final class SigV4PresignedUrlParser {
         return new S3ErrorException(S3ErrorCode.ACCESS_DENIED, message);
     }
 
-    private static String required(Parameters parameters, String name) {
+    private static String required(QueryParameters parameters, String name) {
         String value = parameters.get(name);
         if (value == null || value.isEmpty()) {
             throw parameterError("Query-string authentication version 4 requires the X-Amz-Algorithm, X-Amz-Credential,"

@@ -1,6 +1,6 @@
 package dev.anvil.signature;
 
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 
 /**
@@ -8,7 +8,7 @@ import dev.anvil.s3.http.RequestHeaders;
  * empty if the path contains the bucket.
  */
 public record SignedRequest(
-        String method, String bucketInHost, String rawPath, Parameters parameters, RequestHeaders headers) {
+        String method, String bucketInHost, String rawPath, QueryParameters parameters, RequestHeaders headers) {
     SignedRequest withHeaders(RequestHeaders headers) {
         return new SignedRequest(method, bucketInHost, rawPath, parameters, headers);
     }

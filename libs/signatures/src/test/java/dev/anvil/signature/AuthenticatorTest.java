@@ -50,7 +50,7 @@ class AuthenticatorTest {
                 "x-amz-content-sha256",
                 "44ce7dd67c959e0d3524ffac1771dfbba87d2b6b4b4e99e42034a8b803f8b072"));
         assertThat(authenticated.payloadVerification())
-                .isEqualTo(new PayloadVerification.WholeHash(
+                .isEqualTo(new PayloadSigningMode.WholeHash(
                         "44ce7dd67c959e0d3524ffac1771dfbba87d2b6b4b4e99e42034a8b803f8b072"));
     }
 
@@ -79,7 +79,7 @@ class AuthenticatorTest {
         SignedRequest request = Example.request("GET", PRESIGNED, "Host", HOST);
         assertIsTheApp(request);
         assertThat(authenticator.authenticate(request).payloadVerification())
-                .isEqualTo(new PayloadVerification.Unsigned());
+                .isEqualTo(new PayloadSigningMode.Unsigned());
         assertThat(Example.authenticatorAt(Example.DAY.plusSeconds(86_400))
                         .authenticate(request)
                         .signer())
@@ -92,7 +92,7 @@ class AuthenticatorTest {
                         .authenticate(Example.request(
                                 "GET", PRESIGNED, "Host", HOST, "x-amz-content-sha256", Example.EMPTY_SHA256))
                         .payloadVerification())
-                .isEqualTo(new PayloadVerification.WholeHash(Example.EMPTY_SHA256));
+                .isEqualTo(new PayloadSigningMode.WholeHash(Example.EMPTY_SHA256));
         assertRefused(
                 authenticator,
                 Example.request("GET", PRESIGNED, "Host", HOST, "x-amz-content-sha256", "none"),

@@ -3,7 +3,7 @@ package dev.anvil.signature;
 import dev.anvil.model.RegionName;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -54,7 +54,7 @@ final class Example {
                 method,
                 "",
                 question < 0 ? uri : uri.substring(0, question),
-                Parameters.parse(question < 0 ? null : uri.substring(question + 1)),
+                QueryParameters.parse(question < 0 ? null : uri.substring(question + 1)),
                 RequestHeaders.of(fields));
     }
 }

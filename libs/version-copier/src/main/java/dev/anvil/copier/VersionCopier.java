@@ -9,8 +9,8 @@ import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
@@ -66,7 +66,8 @@ public final class VersionCopier {
     }
 
     /** Does nothing if the version no longer exists, or was copied before. */
-    public void copy(UnreplicatedVersion unreplicated, ReplicatedBucket bucket, S3Client store) throws IOException {
+    public void copy(UnreplicatedVersion unreplicated, ReplicationSourceAndTarget bucket, S3Client store)
+            throws IOException {
         ReplicationTarget target = bucket.target();
         Optional<ResolvedVersion> found = find(unreplicated, null);
         if (found.isEmpty() || isObsolete(unreplicated, target, found.get())) {
@@ -117,12 +118,12 @@ public final class VersionCopier {
     }
 
     private void copyObject(
-            UnreplicatedVersion unreplicated, ObjectVersion version, ReplicatedBucket bucket, S3Client store)
+            UnreplicatedVersion unreplicated, ObjectVersion version, ReplicationSourceAndTarget bucket, S3Client store)
             throws IOException {
         if (version.attributes().protection().encryption() instanceof Encryption.CustomerKey) {
             LOG.info(
                     "Not replicated, because only the client has the key (SSE-C): {}",
-                    ReplicatedBucket.describe(bucket.name(), unreplicated));
+                    ReplicationSourceAndTarget.describe(bucket.name(), unreplicated));
             return;
         }
         if (version.isMultipart()) {
@@ -171,7 +172,7 @@ public final class VersionCopier {
                                             .key(key)
                                             .uploadId(upload)
                                             .partNumber(part.number()),
-                                    body.toRequestBody(ObjectHeader.DEFAULT_CONTENT_TYPE))
+                                    body.toRequestBody(StoredHttpHeader.DEFAULT_CONTENT_TYPE))
                             .eTag();
                     completed.add(CompletedPart.builder()
                             .partNumber(part.number())
@@ -242,14 +243,14 @@ public final class VersionCopier {
             UnreplicatedVersion unreplicated, ObjectVersion version, ReplicationTarget target) {
         AwsRequestOverrideConfiguration.Builder headers = originalOf(version, target);
         ObjectAttributes attributes = version.attributes();
-        for (ObjectHeader header : ObjectHeader.values()) {
+        for (StoredHttpHeader header : StoredHttpHeader.values()) {
             // In other stores the class may have a price and make the copy unreadable for hours.
-            if (header != ObjectHeader.REPLICATION_STATUS
-                    && (header != ObjectHeader.STORAGE_CLASS || target.sameVersionIds())) {
+            if (header != StoredHttpHeader.REPLICATION_STATUS
+                    && (header != StoredHttpHeader.STORAGE_CLASS || target.sameVersionIds())) {
                 put(headers, header.httpName(), attributes.header(header));
             }
         }
-        put(headers, ObjectHeader.CONTENT_TYPE.httpName(), contentTypeOf(version));
+        put(headers, StoredHttpHeader.CONTENT_TYPE.httpName(), contentTypeOf(version));
         attributes.userMetadata().forEach((name, value) -> put(headers, "x-amz-meta-" + name, value));
         // The other store may have the version already, with tags or a legal hold that were removed here.
         if (!attributes.tags().isEmpty() || target.sameVersionIds()) {
@@ -296,8 +297,8 @@ public final class VersionCopier {
     }
 
     private static String contentTypeOf(ObjectVersion version) {
-        String type = version.attributes().header(ObjectHeader.CONTENT_TYPE);
-        return type == null ? ObjectHeader.DEFAULT_CONTENT_TYPE : type;
+        String type = version.attributes().header(StoredHttpHeader.CONTENT_TYPE);
+        return type == null ? StoredHttpHeader.DEFAULT_CONTENT_TYPE : type;
     }
 
     /** Other stores would refuse the parameter. */

@@ -11,9 +11,9 @@ import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectHeader;
+import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.attribute.Tag;
-import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
 import dev.anvil.model.BucketId;
@@ -69,7 +69,7 @@ class VersionCopierTest {
     void sendsContentAndAttributesWithTheIdOfTheOriginal() throws IOException {
         stored = version(
                 ObjectAttributes.of(
-                        Map.of(ObjectHeader.STORAGE_CLASS, "GLACIER"),
+                        Map.of(StoredHttpHeader.STORAGE_CLASS, "GLACIER"),
                         Map.of("color", "red"),
                         List.of(new Tag("a b", "c"))),
                 true,
@@ -90,7 +90,10 @@ class VersionCopierTest {
     @Test
     void otherStoresGetNeitherIdNorStorageClass() throws IOException {
         stored = version(
-                ObjectAttributes.of(Map.of(ObjectHeader.STORAGE_CLASS, "GLACIER"), Map.of(), List.of()), true, 0, NOW);
+                ObjectAttributes.of(Map.of(StoredHttpHeader.STORAGE_CLASS, "GLACIER"), Map.of(), List.of()),
+                true,
+                0,
+                NOW);
 
         copy(false, false);
 
@@ -114,7 +117,8 @@ class VersionCopierTest {
     void skipsDeletedVersionsAndThoseWithKeysOfClients() throws IOException {
         copy(true, false);
         stored = version(
-                ObjectAttributes.NONE.with(VersionProtection.NONE.with(new Encryption.CustomerKey("salt", "check"))),
+                ObjectAttributes.NONE.with(
+                        ObjectLockAndEncryption.NONE.with(new Encryption.CustomerKey("salt", "check"))),
                 true,
                 0,
                 NOW);
@@ -187,7 +191,7 @@ class VersionCopierTest {
                 new ReplicationTarget(URI.create("http://other"), "copies", "eu", "key", "secret", sameVersionIds);
         copier.copy(
                 new UnreplicatedVersion(BucketId.create(), KEY, 1, id, existing, false, false, 1, NOW),
-                new ReplicatedBucket("photos", target),
+                new ReplicationSourceAndTarget("photos", target),
                 store);
     }
 

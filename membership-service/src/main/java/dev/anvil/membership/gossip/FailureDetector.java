@@ -153,9 +153,9 @@ public final class FailureDetector {
     }
 
     /** Advances the state by time. Must be called several times per {@code gossipEvery}. */
-    public List<GossipAction> tick(Instant now) {
+    public List<FailureDetectorAction> tick(Instant now) {
         excludePause(now);
-        List<GossipAction> actions = new ArrayList<>();
+        List<FailureDetectorAction> actions = new ArrayList<>();
         peers.values().removeIf(peer -> peer.heartbeatAge(now).compareTo(timings.pruneAfter()) >= 0);
         for (TrackedPeer peer : peers.values()) {
             peer.pruneMissingServices(now, timings.pruneAfter());
@@ -167,7 +167,7 @@ public final class FailureDetector {
         }
         Duration sinceLastHeartbeat = Duration.between(publishedAt, now);
         if (sinceLastHeartbeat.compareTo(urgent ? MIN_HEARTBEAT_INTERVAL : timings.gossipEvery()) >= 0) {
-            actions.add(new GossipAction.PublishHeartbeat());
+            actions.add(new FailureDetectorAction.PublishHeartbeat());
         }
         return actions;
     }
@@ -193,7 +193,7 @@ public final class FailureDetector {
         return first.isBefore(second) ? first : second;
     }
 
-    private void checkPeer(TrackedPeer peer, Instant now, List<GossipAction> actions) {
+    private void checkPeer(TrackedPeer peer, Instant now, List<FailureDetectorAction> actions) {
         Duration silence = peer.silence(now, timings);
         if (peer.isDown()) {
             return;
@@ -209,23 +209,24 @@ public final class FailureDetector {
             urgent = true;
         } else if (silence.multipliedBy(2).compareTo(timings.suspectAfter()) >= 0
                 && peer.isPingDue(now, timings.gossipEvery().dividedBy(2))) {
-            actions.add(new GossipAction.Ping(peer.lastHeartbeat().peer()));
+            actions.add(new FailureDetectorAction.Ping(peer.lastHeartbeat().peer()));
             List<MemberId> helpers = helpersFor(peer);
             if (!helpers.isEmpty()) {
-                actions.add(new GossipAction.PingThrough(peer.lastHeartbeat().peer(), helpers));
+                actions.add(new FailureDetectorAction.PingThrough(
+                        peer.lastHeartbeat().peer(), helpers));
             }
         }
     }
 
     /** Pings healthy members from time to time to measure the round-trip time. */
-    private void pingHealthyPeer(Instant now, List<GossipAction> actions) {
+    private void pingHealthyPeer(Instant now, List<FailureDetectorAction> actions) {
         if (Duration.between(pingedAt, now).compareTo(timings.gossipEvery()) < 0) {
             return;
         }
         pingedAt = now;
         List<MemberId> healthy = healthyPeers();
         if (!healthy.isEmpty()) {
-            actions.add(new GossipAction.Ping(healthy.get(random.nextInt(healthy.size()))));
+            actions.add(new FailureDetectorAction.Ping(healthy.get(random.nextInt(healthy.size()))));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.anvil.membership.gossip;
 
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.OperatorNodeRequest;
+import dev.anvil.membership.view.RequestedNodeStateChange;
 import java.time.Instant;
 import java.util.List;
 
@@ -30,7 +30,7 @@ public record MemberHeartbeat(
         SelfReportedStatus status,
         List<NodeEntry> services,
         List<FailureReport> failureReports,
-        List<OperatorNodeRequest> intents,
+        List<RequestedNodeStateChange> intents,
         List<NodeEntry> lost) {
     static final int MAX_ADDRESSES = 16;
     static final int MAX_SERVICES = 10_000;
@@ -61,7 +61,7 @@ public record MemberHeartbeat(
         }
     }
 
-    public MemberHeartbeat with(List<OperatorNodeRequest> currentIntents, List<NodeEntry> lostNodes) {
+    public MemberHeartbeat with(List<RequestedNodeStateChange> currentIntents, List<NodeEntry> lostNodes) {
         return new MemberHeartbeat(
                 peer,
                 addresses,

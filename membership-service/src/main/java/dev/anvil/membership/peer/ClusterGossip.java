@@ -9,14 +9,14 @@ import dev.anvil.libp2p.gossip.Topic;
 import dev.anvil.libp2p.gossip.ValidationResult;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.membership.gossip.FailureDetector;
-import dev.anvil.membership.gossip.GossipAction;
+import dev.anvil.membership.gossip.FailureDetectorAction;
 import dev.anvil.membership.gossip.MemberHeartbeat;
 import dev.anvil.membership.gossip.MemberId;
 import dev.anvil.membership.gossip.MessageDropReason;
 import dev.anvil.membership.view.Announcement;
-import dev.anvil.membership.view.ConcurrentRoster;
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.OperatorNodeRequest;
+import dev.anvil.membership.view.RequestedNodeStateChange;
+import dev.anvil.membership.view.ThreadSafeNodeRoster;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.log.LogRateLimiter;
@@ -64,7 +64,7 @@ public final class ClusterGossip implements AutoCloseable {
     private final Condition publishRequested = lock.newCondition();
     private final ClusterNetworkSettings settings;
     private final InstantSource clock;
-    private final ConcurrentRoster roster;
+    private final ThreadSafeNodeRoster roster;
     private final Host host;
     private final Gossip gossip;
     private final MemberHeartbeatCodec codec;
@@ -79,17 +79,17 @@ public final class ClusterGossip implements AutoCloseable {
         return pause();
     });
     private @Nullable MdnsDiscovery discovery;
-    private final OperatorRequestsFile operatorRequestsFile;
+    private final RequestedNodeStatesFile operatorRequestsFile;
     private final LostNodesFile lostNodesFile;
     private List<NodeEntry> lastPublished = List.of();
-    private List<OperatorNodeRequest> lastIntents = List.of();
+    private List<RequestedNodeStateChange> lastIntents = List.of();
     private List<NodeEntry> lastLostNodes = List.of();
     private Instant startedAt = Instant.MAX;
 
     ClusterGossip(
             ClusterNetworkSettings settings,
             InstantSource clock,
-            ConcurrentRoster roster,
+            ThreadSafeNodeRoster roster,
             Host host,
             ClusterSecret secret,
             MemoryBudget memory,
@@ -97,7 +97,7 @@ public final class ClusterGossip implements AutoCloseable {
         this.settings = settings;
         this.clock = clock;
         this.roster = roster;
-        this.operatorRequestsFile = new OperatorRequestsFile(settings.intentFile());
+        this.operatorRequestsFile = new RequestedNodeStatesFile(settings.intentFile());
         this.lostNodesFile = new LostNodesFile(settings.lostFile());
         this.host = host;
         this.droppedMessages = new DroppedMessageCounts(clock, meters);
@@ -269,20 +269,20 @@ public final class ClusterGossip implements AutoCloseable {
             LOG.warn("No bootstrap address is reachable; starting without them and retrying: {}", settings.bootstrap());
             withLock(failureDetector::completeJoin);
         }
-        List<GossipAction> actions = locked(() -> failureDetector.tick(now));
+        List<FailureDetectorAction> actions = locked(() -> failureDetector.tick(now));
         List<NodeEntry> remoteNodes = locked(failureDetector::members);
         roster.updateRemoteNodes(remoteNodes, locked(failureDetector::isJoining));
         connections.updateMembers(locked(failureDetector::addresses));
-        for (GossipAction action : actions) {
+        for (FailureDetectorAction action : actions) {
             switch (action) {
-                case GossipAction.PublishHeartbeat _ -> publishHeartbeat(localNodes);
-                case GossipAction.Ping ping -> pings.ping(ping.peer());
-                case GossipAction.PingThrough ping -> pings.pingThrough(ping.peer(), ping.helpers());
+                case FailureDetectorAction.PublishHeartbeat _ -> publishHeartbeat(localNodes);
+                case FailureDetectorAction.Ping ping -> pings.ping(ping.peer());
+                case FailureDetectorAction.PingThrough ping -> pings.pingThrough(ping.peer(), ping.helpers());
             }
         }
     }
 
-    private void saveIntents(List<OperatorNodeRequest> intents) {
+    private void saveIntents(List<RequestedNodeStateChange> intents) {
         if (!intents.equals(lastIntents)) {
             lastIntents = intents;
             operatorRequestsFile.write(intents);

@@ -7,7 +7,7 @@ import dev.anvil.libp2p.host.RedialSettings;
 import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.libp2p.hostkey.HostKeyFile;
 import dev.anvil.libp2p.transport.QuicLimits;
-import dev.anvil.membership.view.ConcurrentRoster;
+import dev.anvil.membership.view.ThreadSafeNodeRoster;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.membership.NodeState;
@@ -55,7 +55,7 @@ class ClusterNetworkConfiguration {
             ClusterNetworkSettings settings,
             HostKey key,
             InstantSource clock,
-            ConcurrentRoster roster,
+            ThreadSafeNodeRoster roster,
             ClusterSecret secret,
             MemoryBudget memory,
             MeterRegistry meters) {

@@ -5,7 +5,7 @@ import dev.anvil.membership.v1.Node;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.MembershipView;
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.OperatorNodeRequest;
+import dev.anvil.membership.view.RequestedNodeStateChange;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.RegionName;
@@ -70,7 +70,7 @@ public final class ClusterProtoConverter {
                 .build();
     }
 
-    static dev.anvil.membership.v1.Intent intent(OperatorNodeRequest intent) {
+    static dev.anvil.membership.v1.Intent intent(RequestedNodeStateChange intent) {
         return dev.anvil.membership.v1.Intent.newBuilder()
                 .setNodeId(intent.node().toString())
                 .setState(
@@ -84,8 +84,8 @@ public final class ClusterProtoConverter {
                 .build();
     }
 
-    static OperatorNodeRequest intent(dev.anvil.membership.v1.Intent intent) {
-        return new OperatorNodeRequest(
+    static RequestedNodeStateChange intent(dev.anvil.membership.v1.Intent intent) {
+        return new RequestedNodeStateChange(
                 NodeId.parse(intent.getNodeId()),
                 requestedState(intent.getState()),
                 Instant.ofEpochMilli(intent.getAtMillis()),
@@ -93,11 +93,11 @@ public final class ClusterProtoConverter {
     }
 
     /** Converts an operator's request. */
-    public static OperatorNodeRequest.RequestedState requestedState(dev.anvil.membership.v1.NodeState state) {
+    public static RequestedNodeStateChange.RequestedState requestedState(dev.anvil.membership.v1.NodeState state) {
         return switch (state) {
-            case NODE_STATE_UP -> OperatorNodeRequest.RequestedState.SERVE;
-            case NODE_STATE_DRAINING -> OperatorNodeRequest.RequestedState.DRAIN;
-            case NODE_STATE_DECOMMISSIONED -> OperatorNodeRequest.RequestedState.DECOMMISSION;
+            case NODE_STATE_UP -> RequestedNodeStateChange.RequestedState.SERVE;
+            case NODE_STATE_DRAINING -> RequestedNodeStateChange.RequestedState.DRAIN;
+            case NODE_STATE_DECOMMISSIONED -> RequestedNodeStateChange.RequestedState.DECOMMISSION;
             case NODE_STATE_UNSPECIFIED,
                     NODE_STATE_JOINING,
                     NODE_STATE_SUSPECT,

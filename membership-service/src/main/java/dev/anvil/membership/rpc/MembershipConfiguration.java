@@ -4,8 +4,8 @@ import dev.anvil.membership.peer.ClusterGossip;
 import dev.anvil.membership.peer.ClusterProtoConverter;
 import dev.anvil.membership.peer.OwnNodeId;
 import dev.anvil.membership.view.Announcement;
-import dev.anvil.membership.view.ConcurrentRoster;
 import dev.anvil.membership.view.SilentNodeTimeouts;
+import dev.anvil.membership.view.ThreadSafeNodeRoster;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
@@ -31,13 +31,13 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(MembershipSettings.class)
 class MembershipConfiguration {
     @Bean
-    ConcurrentRoster roster(MembershipSettings settings, InstantSource clock) {
-        return new ConcurrentRoster(settings.timings(), clock);
+    ThreadSafeNodeRoster roster(MembershipSettings settings, InstantSource clock) {
+        return new ThreadSafeNodeRoster(settings.timings(), clock);
     }
 
     @Bean
     MembershipService membershipService(
-            ConcurrentRoster roster,
+            ThreadSafeNodeRoster roster,
             MembershipSettings settings,
             ClusterGossip gossip,
             InstantSource clock,
@@ -50,11 +50,11 @@ class MembershipConfiguration {
     }
 
     @Bean
-    BackgroundTask heartbeat(ConcurrentRoster roster, SelfAnnouncementSupplier self, MembershipSettings settings) {
+    BackgroundTask heartbeat(ThreadSafeNodeRoster roster, SelfAnnouncementSupplier self, MembershipSettings settings) {
         SilentNodeTimeouts timings = settings.timings();
-        PeriodicRosterUpdater ticker = new PeriodicRosterUpdater(
+        PeriodicNodeRosterUpdater ticker = new PeriodicNodeRosterUpdater(
                 roster, self, new NodeStateChangeLogger(timings.suspectAfter(), timings.pruneAfter()));
-        return BackgroundTask.every(PeriodicRosterUpdater.INTERVAL, "membership-heartbeat", ticker::tick);
+        return BackgroundTask.every(PeriodicNodeRosterUpdater.INTERVAL, "membership-heartbeat", ticker::tick);
     }
 
     @Bean
@@ -80,7 +80,7 @@ class MembershipConfiguration {
     }
 
     @Bean
-    MeterBinder membershipMeters(ConcurrentRoster roster, MembershipService rpc) {
+    MeterBinder membershipMeters(ThreadSafeNodeRoster roster, MembershipService rpc) {
         return registry -> {
             for (NodeRole role : NodeRole.values()) {
                 for (NodeState state : NodeState.values()) {

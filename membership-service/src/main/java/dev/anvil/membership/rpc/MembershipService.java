@@ -9,10 +9,10 @@ import dev.anvil.membership.v1.ForgetDrivesRequest;
 import dev.anvil.membership.v1.GetViewRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.membership.v1.SetNodeStateRequest;
-import dev.anvil.membership.view.ConcurrentRoster;
 import dev.anvil.membership.view.MembershipView;
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.OperatorNodeRequest;
+import dev.anvil.membership.view.RequestedNodeStateChange;
+import dev.anvil.membership.view.ThreadSafeNodeRoster;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -31,7 +31,7 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
     /** Each stream uses one waiting virtual thread. */
     static final int MAX_STREAMS = 10_000;
 
-    private final ConcurrentRoster roster;
+    private final ThreadSafeNodeRoster roster;
     private final Function<MembershipView, ClusterView> toMessage;
     private final RefusedAnnouncementStatusConverter refusals;
     private final InstantSource clock;
@@ -39,7 +39,7 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
     private volatile boolean closing;
 
     MembershipService(
-            ConcurrentRoster roster,
+            ThreadSafeNodeRoster roster,
             Function<MembershipView, ClusterView> toMessage,
             RefusedAnnouncementStatusConverter refusals,
             InstantSource clock) {
@@ -85,12 +85,13 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
                     "NO_SUCH_NODE",
                     "unknown node " + node + ": list the nodes with `anvil admin nodes list`");
         }
-        OperatorNodeRequest.RequestedState requestedState = ClusterProtoConverter.requestedState(request.getState());
-        roster.addIntent(new OperatorNodeRequest(
+        RequestedNodeStateChange.RequestedState requestedState =
+                ClusterProtoConverter.requestedState(request.getState());
+        roster.addIntent(new RequestedNodeStateChange(
                 node,
                 requestedState,
                 clock.instant(),
-                requestedState == OperatorNodeRequest.RequestedState.DECOMMISSION ? drivesOf(node) : Set.of()));
+                requestedState == RequestedNodeStateChange.RequestedState.DECOMMISSION ? drivesOf(node) : Set.of()));
         responses.onNext(toMessage.apply(roster.view()));
         responses.onCompleted();
     }

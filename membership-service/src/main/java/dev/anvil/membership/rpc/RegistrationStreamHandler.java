@@ -5,9 +5,9 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 import dev.anvil.membership.peer.ClusterProtoConverter;
 import dev.anvil.membership.v1.Announcement;
 import dev.anvil.membership.v1.ClusterView;
-import dev.anvil.membership.view.ConcurrentRoster;
-import dev.anvil.membership.view.ConcurrentRoster.Registration;
 import dev.anvil.membership.view.MembershipView;
+import dev.anvil.membership.view.ThreadSafeNodeRoster;
+import dev.anvil.membership.view.ThreadSafeNodeRoster.Registration;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -41,7 +41,7 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
     /** The stream is closed if the client accepts no view for this long. */
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(30);
 
-    private final ConcurrentRoster roster;
+    private final ThreadSafeNodeRoster roster;
     private final Function<MembershipView, ClusterView> toMessage;
     private final Registration registration;
     private final ServerCallStreamObserver<ClusterView> views;
@@ -53,7 +53,7 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
     private @Nullable NodeId node;
 
     RegistrationStreamHandler(
-            ConcurrentRoster roster,
+            ThreadSafeNodeRoster roster,
             Function<MembershipView, ClusterView> toMessage,
             ServerCallStreamObserver<ClusterView> views,
             RefusedAnnouncementStatusConverter refusals,

@@ -53,7 +53,9 @@ class FailureDetectorTest {
         receiveAll(THIRD, 1, 2);
 
         assertThat(cluster.tick(at(2)))
-                .contains(new GossipAction.Ping(OTHER), new GossipAction.PingThrough(OTHER, List.of(THIRD)));
+                .contains(
+                        new FailureDetectorAction.Ping(OTHER),
+                        new FailureDetectorAction.PingThrough(OTHER, List.of(THIRD)));
         cluster.receive(heartbeat(THIRD, 1, 3), at(3));
         cluster.tick(at(3));
         assertThat(cluster.states()).containsEntry(OTHER, NodeState.SUSPECT);
@@ -99,7 +101,7 @@ class FailureDetectorTest {
 
         cluster.receive(heartbeat(OTHER, 1, 1, SelfReportedStatus.UP, report), at(1));
 
-        assertThat(cluster.tick(start.plusMillis(1_100))).contains(new GossipAction.PublishHeartbeat());
+        assertThat(cluster.tick(start.plusMillis(1_100))).contains(new FailureDetectorAction.PublishHeartbeat());
         assertThat(nextHeartbeat(2).incarnation()).isEqualTo(before.incarnation() + 1);
     }
 
@@ -205,7 +207,7 @@ class FailureDetectorTest {
 
         cluster.tick(at(hourEarlier));
 
-        assertThat(cluster.tick(at(hourEarlier + 1))).contains(new GossipAction.PublishHeartbeat());
+        assertThat(cluster.tick(at(hourEarlier + 1))).contains(new FailureDetectorAction.PublishHeartbeat());
         tick(hourEarlier + 2, hourEarlier + 3);
         assertThat(cluster.states()).as("silence is noticed").containsEntry(OTHER, NodeState.SUSPECT);
     }

@@ -112,15 +112,15 @@ final class SimulatedCluster {
     }
 
     private void tick(Machine machine) {
-        for (GossipAction action : machine.cluster.tick(clockOf(machine))) {
+        for (FailureDetectorAction action : machine.cluster.tick(clockOf(machine))) {
             switch (action) {
-                case GossipAction.PublishHeartbeat _ ->
+                case FailureDetectorAction.PublishHeartbeat _ ->
                     publish(
                             machine,
                             machine.cluster.nextHeartbeat(
                                     List.of("at-" + machine.number), "", List.of(), clockOf(machine)));
-                case GossipAction.Ping ping -> ping(machine, machine, find(ping.peer()));
-                case GossipAction.PingThrough through ->
+                case FailureDetectorAction.Ping ping -> ping(machine, machine, find(ping.peer()));
+                case FailureDetectorAction.PingThrough through ->
                     through.helpers().forEach(helper -> ping(machine, find(helper), find(through.peer())));
             }
         }

@@ -18,10 +18,10 @@ import dev.anvil.membership.gossip.MemberHeartbeat;
 import dev.anvil.membership.gossip.MemberId;
 import dev.anvil.membership.gossip.SelfReportedStatus;
 import dev.anvil.membership.view.Announcement;
-import dev.anvil.membership.view.ConcurrentRoster;
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.OperatorNodeRequest;
+import dev.anvil.membership.view.RequestedNodeStateChange;
 import dev.anvil.membership.view.SilentNodeTimeouts;
+import dev.anvil.membership.view.ThreadSafeNodeRoster;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -74,7 +74,7 @@ class ClusterGossipIT {
         final NodeId node = NodeId.create();
         final Path data = folder.resolve(node.toString());
         final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        final ConcurrentRoster roster = new ConcurrentRoster(
+        final ThreadSafeNodeRoster roster = new ThreadSafeNodeRoster(
                 new SilentNodeTimeouts(
                         Duration.ofSeconds(60),
                         Duration.ofSeconds(70),
@@ -117,8 +117,8 @@ class ClusterGossipIT {
         }
 
         /** Returns when the member has processed and stored the request. */
-        void request(OperatorNodeRequest.RequestedState requestedState) {
-            roster.addIntent(new OperatorNodeRequest(node, requestedState, Instant.now(), Set.of()));
+        void request(RequestedNodeStateChange.RequestedState requestedState) {
+            roster.addIntent(new RequestedNodeStateChange(node, requestedState, Instant.now(), Set.of()));
             await(() -> {
                 try {
                     Path intents = data.resolve("intents");
@@ -154,11 +154,11 @@ class ClusterGossipIT {
         Participant second = new Participant(OURS, first.gossip.address());
         Participant third = new Participant(OURS, second.gossip.address());
         await(() -> first.upNodes() == 3 && second.upNodes() == 3 && third.upNodes() == 3);
-        third.roster.addIntent(
-                new OperatorNodeRequest(first.node, OperatorNodeRequest.RequestedState.DRAIN, Instant.now(), Set.of()));
+        third.roster.addIntent(new RequestedNodeStateChange(
+                first.node, RequestedNodeStateChange.RequestedState.DRAIN, Instant.now(), Set.of()));
         await(() -> second.roster.view().count(NodeRole.GATEWAY, NodeState.DRAINING) == 1);
-        third.roster.addIntent(
-                new OperatorNodeRequest(first.node, OperatorNodeRequest.RequestedState.SERVE, Instant.now(), Set.of()));
+        third.roster.addIntent(new RequestedNodeStateChange(
+                first.node, RequestedNodeStateChange.RequestedState.SERVE, Instant.now(), Set.of()));
         await(() -> first.upNodes() == 3 && second.upNodes() == 3);
         Announcement drives = new Announcement(
                 NodeId.create(),
@@ -191,7 +191,7 @@ class ClusterGossipIT {
         NodeId storage = NodeId.create();
         String process = OwnNodeId.of(second.host.peerId()).node().toString();
         BiConsumer<String, Boolean> announceAndAwait = (address, unreachable) -> {
-            ConcurrentRoster.Registration registration = second.roster.register();
+            ThreadSafeNodeRoster.Registration registration = second.roster.register();
             registration.announce(new Announcement(storage, NodeRole.STORAGE, address, "", List.of(), process, ""));
             await(() -> first.roster.view().members().stream()
                     .map(NodeEntry::announcement)
@@ -211,8 +211,8 @@ class ClusterGossipIT {
     void memberPublishesNothingWhileItIsAlone() throws InterruptedException {
         Participant first = new Participant(OURS, "");
 
-        first.request(OperatorNodeRequest.RequestedState.DRAIN);
-        first.request(OperatorNodeRequest.RequestedState.SERVE);
+        first.request(RequestedNodeStateChange.RequestedState.DRAIN);
+        first.request(RequestedNodeStateChange.RequestedState.SERVE);
 
         assertThat(first.gossip.gossipCount(GossipMetric.PUBLISHED)).isZero();
         Participant second = new Participant(OURS, first.gossip.address());

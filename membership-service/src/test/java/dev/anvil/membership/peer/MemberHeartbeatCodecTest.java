@@ -10,7 +10,7 @@ import dev.anvil.membership.gossip.MessageDropReason;
 import dev.anvil.membership.gossip.SelfReportedStatus;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.OperatorNodeRequest;
+import dev.anvil.membership.view.RequestedNodeStateChange;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.credential.ClusterSecret;
@@ -50,14 +50,14 @@ class MemberHeartbeatCodecTest {
                     Instant.parse("2026-01-01T00:00:00Z"))),
             List.of(new FailureReport(new MemberId("12D3KooWother"), 5, true)),
             List.of(
-                    new OperatorNodeRequest(
+                    new RequestedNodeStateChange(
                             NodeId.create(),
-                            OperatorNodeRequest.RequestedState.DRAIN,
+                            RequestedNodeStateChange.RequestedState.DRAIN,
                             Instant.parse("2026-01-01T00:00:00Z"),
                             Set.of()),
-                    new OperatorNodeRequest(
+                    new RequestedNodeStateChange(
                             NodeId.create(),
-                            OperatorNodeRequest.RequestedState.DECOMMISSION,
+                            RequestedNodeStateChange.RequestedState.DECOMMISSION,
                             Instant.parse("2026-01-01T00:00:00Z"),
                             Set.of(DriveId.create(), DriveId.create()))),
             List.of(new NodeEntry(

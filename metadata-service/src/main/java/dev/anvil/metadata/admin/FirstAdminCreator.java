@@ -1,13 +1,13 @@
 package dev.anvil.metadata.admin;
 
 import dev.anvil.metadata.app.AppName;
-import dev.anvil.metadata.app.Apps;
 import dev.anvil.metadata.app.NewApp;
+import dev.anvil.metadata.app.TenantAppStore;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
 import dev.anvil.metadata.tenant.TenantName;
-import dev.anvil.metadata.tenant.Tenants;
+import dev.anvil.metadata.tenant.TenantStore;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -28,10 +28,10 @@ final class FirstAdminCreator {
     private static final TenantName TENANT = new TenantName("default");
     private static final AppName APP = new AppName("admin");
 
-    private final Tenants tenants;
-    private final Apps apps;
+    private final TenantStore tenants;
+    private final TenantAppStore apps;
 
-    FirstAdminCreator(FirstAdminSettings settings, Tenants tenants, Apps apps) {
+    FirstAdminCreator(FirstAdminSettings settings, TenantStore tenants, TenantAppStore apps) {
         this.tenants = tenants;
         this.apps = apps;
         if (settings.isSet()) {

@@ -7,10 +7,10 @@ import org.springframework.context.annotation.Configuration;
 
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnRegionalDatabase
-@EnableConfigurationProperties(ShardAgeSettings.class)
+@EnableConfigurationProperties(ShardDeletionSafetySettings.class)
 class BlobConfiguration {
     @Bean
-    BlobSqlParameters blobSqlParameters(ShardAgeSettings settings) {
+    BlobSqlParameters blobSqlParameters(ShardDeletionSafetySettings settings) {
         settings.validate();
         return new BlobSqlParameters(settings);
     }

@@ -2,7 +2,7 @@ package dev.anvil.metadata.blob;
 
 import static dev.anvil.metadata.database.SqlValues.interval;
 
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.model.AppId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ShardPlacement;
@@ -23,9 +23,9 @@ public final class BlobSqlParameters {
             :blob, :length, :data::smallint, :parity::smallint, :unitBytes, :placement, :strays, :repair,
             :oldest, :newest""";
 
-    private final ShardAgeSettings settings;
+    private final ShardDeletionSafetySettings settings;
 
-    public BlobSqlParameters(ShardAgeSettings settings) {
+    public BlobSqlParameters(ShardDeletionSafetySettings settings) {
         this.settings = settings;
     }
 
@@ -102,7 +102,7 @@ public final class BlobSqlParameters {
 
     /** Adds the conditions on the current version of the key, and the app that writes. */
     public static void putWrite(
-            Map<String, @Nullable Object> parameters, Preconditions conditions, @Nullable AppId writtenBy) {
+            Map<String, @Nullable Object> parameters, WritePreconditions conditions, @Nullable AppId writtenBy) {
         parameters.put("writtenBy", writtenBy == null ? null : writtenBy.value());
         parameters.put("ifMatch", conditions.ifMatch());
         parameters.put("ifNoneMatch", conditions.ifNoneMatch());

@@ -6,12 +6,12 @@ import org.springframework.stereotype.Component;
 
 /** The region whose database this process uses, if any. Buckets can be created and deleted only there. */
 @Component
-record LocalRegion(RegionName name, Optional<RegionalBuckets> buckets) {
+record LocalRegion(RegionName name, Optional<RegionalBucketStore> buckets) {
     boolean serves(RegionName region) {
         return buckets.isPresent() && region.equals(name);
     }
 
-    RegionalBuckets bucketsOf(RegionName region) {
+    RegionalBucketStore bucketsOf(RegionName region) {
         return buckets.filter(_ -> region.equals(name)).orElseThrow(() -> BucketFailureFactory.otherRegion(region));
     }
 }

@@ -2,7 +2,7 @@ package dev.anvil.metadata.bucket;
 
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.metadata.change.ChangeNotifier;
+import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseWritabilityCheck;
 import dev.anvil.metadata.database.Global;
@@ -77,7 +77,7 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
     private final JdbcClient global;
     private final BucketRows rows;
     private final TransactionTemplate globalTransactions;
-    private final ChangeNotifier notifier;
+    private final CacheInvalidationNotifier notifier;
     private final InstantSource clock;
     private String comparedServer = "";
     private @Nullable Instant failingSince;
@@ -87,7 +87,7 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
             RegionName region,
             @Global JdbcClient global,
             @Global TransactionTemplate globalTransactions,
-            ChangeNotifier notifier,
+            CacheInvalidationNotifier notifier,
             InstantSource clock) {
         this.clock = clock;
         this.region = region;

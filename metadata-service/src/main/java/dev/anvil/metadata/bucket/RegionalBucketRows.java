@@ -1,7 +1,7 @@
 package dev.anvil.metadata.bucket;
 
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.metadata.blob.ShardAgeSettings;
+import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
@@ -12,14 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Buckets in the regional database. Changes wait for running commits, and later commits see them. */
 @RegionalComponent
-public final class RegionalBucketRows implements RegionalBuckets {
+public final class RegionalBucketRows implements RegionalBucketStore {
     private static final int PARTS_PER_TRANSACTION = 10_000;
 
     private final RegionalDatabase database;
     private final Duration reclaimDelay;
     private final Duration defaultRetention;
 
-    public RegionalBucketRows(RegionalDatabase database, ShardAgeSettings settings, HistorySettings history) {
+    public RegionalBucketRows(
+            RegionalDatabase database, ShardDeletionSafetySettings settings, HistorySettings history) {
         this.database = database;
         this.reclaimDelay = settings.reclaimDelay();
         this.defaultRetention = history.retention();

@@ -25,12 +25,12 @@ final class PostgresNotificationListener implements SmartLifecycle {
     private static final Duration RECONNECT_DELAY = Duration.ofMillis(500);
 
     private final UnpooledConnectionFactory connections;
-    private final ChangeBroadcaster hub;
+    private final CacheInvalidationBroadcaster hub;
     private volatile @Nullable Connection current;
     private volatile boolean running;
     private volatile boolean broken;
 
-    PostgresNotificationListener(@Global UnpooledConnectionFactory connections, ChangeBroadcaster hub) {
+    PostgresNotificationListener(@Global UnpooledConnectionFactory connections, CacheInvalidationBroadcaster hub) {
         this.connections = connections;
         this.hub = hub;
     }
@@ -73,7 +73,7 @@ final class PostgresNotificationListener implements SmartLifecycle {
 
     private void listen(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute("listen " + ChangeNotifier.CHANNEL);
+            statement.execute("listen " + CacheInvalidationNotifier.CHANNEL);
         }
         if (broken) {
             LOG.info("Connection for change notifications restored");

@@ -33,18 +33,18 @@ class HistoryConfiguration {
     }
 
     @Bean
-    BackgroundTask runningChanges(BucketChanges changes, HistorySettings settings) {
+    BackgroundTask runningChanges(RestoreAndMergeExecutor changes, HistorySettings settings) {
         return whileWorkRemains("restores-and-merges", settings, changes::continueRunning);
     }
 
     @Bean
-    BackgroundTask snapshotSchedules(BucketSnapshots snapshots, HistorySettings settings) {
+    BackgroundTask snapshotSchedules(BucketSnapshotStore snapshots, HistorySettings settings) {
         return whileWorkRemains("snapshot-schedules", settings, snapshots::followSchedules);
     }
 
     @Bean
     @ConditionalOnGlobalDatabase
-    BackgroundTask branchExpiry(Branches branches, HistorySettings settings) {
+    BackgroundTask branchExpiry(BranchStore branches, HistorySettings settings) {
         return whileWorkRemains("branch-expiry", settings, branches::deleteExpired);
     }
 

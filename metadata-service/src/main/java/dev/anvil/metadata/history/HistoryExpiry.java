@@ -1,7 +1,7 @@
 package dev.anvil.metadata.history;
 
 import dev.anvil.metadata.blob.PostRestoreDeletionHalt;
-import dev.anvil.metadata.blob.ShardAgeSettings;
+import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
@@ -54,7 +54,7 @@ public final class HistoryExpiry {
     private UUID lastBucket = START;
     private Instant lastAddition = Instant.EPOCH;
 
-    public HistoryExpiry(RegionalDatabase database, HistorySettings settings, ShardAgeSettings shardAges) {
+    public HistoryExpiry(RegionalDatabase database, HistorySettings settings, ShardDeletionSafetySettings shardAges) {
         this.database = database;
         this.deletionHalt = new PostRestoreDeletionHalt(database);
         this.defaultRetention = settings.retention();

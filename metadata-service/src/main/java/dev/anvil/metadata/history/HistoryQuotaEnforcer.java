@@ -1,7 +1,7 @@
 package dev.anvil.metadata.history;
 
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.metadata.bucket.Buckets;
+import dev.anvil.metadata.bucket.BucketStore;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.usage.BucketUsage;
@@ -28,14 +28,14 @@ public final class HistoryQuotaEnforcer {
     private static final int BUCKETS_PER_ROUND = 20;
 
     private final HistoryExpiry expiry;
-    private final Buckets buckets;
+    private final BucketStore buckets;
     private final ReportedUsageRows reported;
     private final GlobalUsageReader usage;
     private final RegionName region;
 
     HistoryQuotaEnforcer(
             HistoryExpiry expiry,
-            Buckets buckets,
+            BucketStore buckets,
             ReportedUsageRows reported,
             GlobalUsageReader usage,
             RegionName region) {

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.history;
 
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.metadata.bucket.Buckets;
+import dev.anvil.metadata.bucket.BucketStore;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.model.BucketId;
@@ -21,11 +21,11 @@ import org.springframework.stereotype.Component;
 final class MassDeletionMeters {
     private static final int MAX_BUCKETS = 100;
 
-    private final BucketHistories histories;
-    private final Buckets buckets;
+    private final BucketHistoryStore histories;
+    private final BucketStore buckets;
     private final MultiGauge objects;
 
-    MassDeletionMeters(BucketHistories histories, Buckets buckets, MeterRegistry registry) {
+    MassDeletionMeters(BucketHistoryStore histories, BucketStore buckets, MeterRegistry registry) {
         this.histories = histories;
         this.buckets = buckets;
         this.objects = MultiGauge.builder("anvil.bucket.mass.deletion.objects")
@@ -34,8 +34,8 @@ final class MassDeletionMeters {
     }
 
     void update() {
-        Map<BucketId, BucketHistories.MassDeletion> deletions = histories.massDeletions(MAX_BUCKETS).stream()
-                .collect(Collectors.toMap(BucketHistories.MassDeletion::bucket, deletion -> deletion));
+        Map<BucketId, BucketHistoryStore.MassDeletion> deletions = histories.massDeletions(MAX_BUCKETS).stream()
+                .collect(Collectors.toMap(BucketHistoryStore.MassDeletion::bucket, deletion -> deletion));
         objects.register(
                 buckets.find(deletions.keySet()).stream()
                         .map(bucket -> row(bucket, Objects.requireNonNull(deletions.get(bucket.id()))))
@@ -43,7 +43,7 @@ final class MassDeletionMeters {
                 true);
     }
 
-    private static MultiGauge.Row<Number> row(Bucket bucket, BucketHistories.MassDeletion deletion) {
+    private static MultiGauge.Row<Number> row(Bucket bucket, BucketHistoryStore.MassDeletion deletion) {
         String undoAt = PointInTime.Time.justBefore(deletion.started()).toString();
         return MultiGauge.Row.of(
                 Tags.of("tenant", bucket.tenantName(), "bucket", bucket.name().value(), "undo_at", undoAt),

@@ -4,7 +4,7 @@ import static java.util.Map.entry;
 
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
-import dev.anvil.metadata.identity.AccessKeys;
+import dev.anvil.metadata.identity.AccessKeyStore;
 import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
 import dev.anvil.metadata.identity.Identity;
@@ -25,7 +25,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 final class AccessKeyActions implements IamActionFamily {
     private final IdentityActionSupport identities;
     private final IdentityRows rows;
-    private final AccessKeys keys;
+    private final AccessKeyStore keys;
     private final JdbcClient jdbc;
     private final IdentityChangeNotifier changes;
     private final RegionName region;
@@ -34,7 +34,7 @@ final class AccessKeyActions implements IamActionFamily {
     AccessKeyActions(
             IdentityActionSupport identities,
             IdentityRows rows,
-            AccessKeys keys,
+            AccessKeyStore keys,
             @Global JdbcClient jdbc,
             IdentityChangeNotifier changes,
             RegionName region,

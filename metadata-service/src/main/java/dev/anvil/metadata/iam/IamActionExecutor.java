@@ -5,7 +5,7 @@ import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.PredefinedPolicy;
 import dev.anvil.metadata.tenant.TenantDetails;
-import dev.anvil.metadata.tenant.Tenants;
+import dev.anvil.metadata.tenant.TenantStore;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -31,14 +31,14 @@ public final class IamActionExecutor {
     private static final Pattern IDENTIFIER = Pattern.compile(".*(Name|Arn|Id|ID|PermissionsBoundary)");
 
     private final Map<String, IamActionHandler> actions = new HashMap<>();
-    private final Tenants tenants;
+    private final TenantStore tenants;
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;
     private final AuditLog audit;
 
     IamActionExecutor(
             List<IamActionFamily> families,
-            Tenants tenants,
+            TenantStore tenants,
             @Global JdbcClient jdbc,
             @Global TransactionTemplate transactions,
             AuditLog audit) {

@@ -4,7 +4,7 @@ import static java.util.Map.entry;
 
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
-import dev.anvil.metadata.identity.AccessKeys;
+import dev.anvil.metadata.identity.AccessKeyStore;
 import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
 import dev.anvil.metadata.identity.Identity;
@@ -29,14 +29,14 @@ final class MinioAdminActions implements IamActionFamily {
     private static final int MAX_TEXT = 256;
 
     private final IdentityActionSupport identities;
-    private final AccessKeys keys;
+    private final AccessKeyStore keys;
     private final JdbcClient jdbc;
     private final IdentityChangeNotifier changes;
     private final InstantSource clock;
 
     MinioAdminActions(
             IdentityActionSupport identities,
-            AccessKeys keys,
+            AccessKeyStore keys,
             @Global JdbcClient jdbc,
             IdentityChangeNotifier changes,
             InstantSource clock) {

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.identity;
 
-import dev.anvil.metadata.change.ChangeNotifier;
+import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
 import java.util.List;
@@ -28,9 +28,9 @@ public final class IdentityChangeNotifier {
             limit :limit""";
 
     private final JdbcClient jdbc;
-    private final ChangeNotifier notifier;
+    private final CacheInvalidationNotifier notifier;
 
-    IdentityChangeNotifier(@Global JdbcClient jdbc, ChangeNotifier notifier) {
+    IdentityChangeNotifier(@Global JdbcClient jdbc, CacheInvalidationNotifier notifier) {
         this.jdbc = jdbc;
         this.notifier = notifier;
     }

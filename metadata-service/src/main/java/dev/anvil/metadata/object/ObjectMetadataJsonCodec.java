@@ -41,7 +41,7 @@ public final class ObjectMetadataJsonCodec {
         return node.isEmpty() ? null : node.toString();
     }
 
-    /** @param protection as {@link VersionProtectionCodec} writes it */
+    /** @param protection as {@link LockAndEncryptionJsonCodec} writes it */
     public static ObjectAttributes attributes(
             @Nullable String json, @Nullable String tags, @Nullable String protection) {
         if (json == null && tags == null && protection == null) {
@@ -66,9 +66,9 @@ public final class ObjectMetadataJsonCodec {
                 headers,
                 userMetadata,
                 tags(tags),
-                VersionProtectionCodec.parse(protection),
+                LockAndEncryptionJsonCodec.parse(protection),
                 acl,
-                VersionProtectionCodec.parseTimes(protection));
+                LockAndEncryptionJsonCodec.parseTimes(protection));
     }
 
     /** Returns null if there are no tags. */

@@ -8,8 +8,8 @@ import dev.anvil.metadata.Page;
 import dev.anvil.metadata.app.App;
 import dev.anvil.metadata.app.AppChange;
 import dev.anvil.metadata.app.AppName;
-import dev.anvil.metadata.app.Apps;
 import dev.anvil.metadata.app.NewApp;
+import dev.anvil.metadata.app.TenantAppStore;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.ClientId;
@@ -40,10 +40,10 @@ import org.jspecify.annotations.Nullable;
 
 @GlobalComponent
 final class AppCatalogueService extends UnaryGrpcService {
-    private final Apps apps;
+    private final TenantAppStore apps;
     private final AuditLog audit;
 
-    AppCatalogueService(Apps apps, AuditLog audit) {
+    AppCatalogueService(TenantAppStore apps, AuditLog audit) {
         super(AppCatalogueGrpc.getServiceDescriptor());
         this.audit = audit;
         this.apps = apps;
@@ -116,7 +116,7 @@ final class AppCatalogueService extends UnaryGrpcService {
     }
 
     ListAppsResponse listAdministrators(ListAdministratorsRequest request) {
-        Page<App> page = apps.administrators(ClampedPageSize.of(request.getLimit(), Apps.MAX_PAGE));
+        Page<App> page = apps.administrators(ClampedPageSize.of(request.getLimit(), TenantAppStore.MAX_PAGE));
         ListAppsResponse.Builder response = ListAppsResponse.newBuilder().setMore(page.more());
         page.items().forEach(app -> response.addApps(AppProtoConverter.toProto(app)));
         return response.build();
@@ -126,7 +126,7 @@ final class AppCatalogueService extends UnaryGrpcService {
         Page<App> page = apps.list(
                 read(request.getTenant(), TenantName::new),
                 PostgresTextValidator.of("the marker", request.getAfter()),
-                ClampedPageSize.of(request.getLimit(), Apps.MAX_PAGE));
+                ClampedPageSize.of(request.getLimit(), TenantAppStore.MAX_PAGE));
         ListAppsResponse.Builder response = ListAppsResponse.newBuilder().setMore(page.more());
         page.items().forEach(app -> response.addApps(AppProtoConverter.toProto(app)));
         return response.build();

@@ -7,8 +7,8 @@ import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.peer.BlobProtoConverter;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.audit.AuditLog;
+import dev.anvil.metadata.blob.BlobPlacementStore;
 import dev.anvil.metadata.blob.BlobReferenceFinder;
-import dev.anvil.metadata.blob.Blobs;
 import dev.anvil.metadata.blob.PostRestoreDeletionHalt;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
@@ -44,7 +44,7 @@ import dev.anvil.metadata.v1.SwapShardRequest;
 import dev.anvil.metadata.v1.SwapShardResponse;
 import dev.anvil.metadata.v1.SweepState;
 import dev.anvil.model.BlobId;
-import dev.anvil.model.CatalogueStamp;
+import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.VersionId;
@@ -65,14 +65,14 @@ final class BlobCatalogueService extends UnaryGrpcService {
 
     private static final int MAX_PLACEMENTS = 1_000;
 
-    private final Blobs blobs;
+    private final BlobPlacementStore blobs;
     private final BlobReferenceFinder referenceFinder;
     private final PostRestoreDeletionHalt deletionHalt;
     private final Optional<AuditLog> audit;
 
     /** @param audit present if this process also serves the global database */
     BlobCatalogueService(
-            Blobs blobs,
+            BlobPlacementStore blobs,
             BlobReferenceFinder referenceFinder,
             PostRestoreDeletionHalt deletionHalt,
             Optional<AuditLog> audit) {
@@ -158,7 +158,7 @@ final class BlobCatalogueService extends UnaryGrpcService {
     }
 
     DescribeCatalogueResponse describeCatalogue(DescribeCatalogueRequest request) {
-        CatalogueStamp stamp = blobs.catalogueStamp();
+        CatalogueIdAndEpoch stamp = blobs.catalogueStamp();
         return DescribeCatalogueResponse.newBuilder()
                 .setCatalogueId(UuidBytes.of(stamp.catalogue()))
                 .setEpoch(stamp.epoch())

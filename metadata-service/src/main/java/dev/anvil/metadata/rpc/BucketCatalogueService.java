@@ -9,7 +9,7 @@ import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.bucket.BucketSettingsValidator;
-import dev.anvil.metadata.bucket.Buckets;
+import dev.anvil.metadata.bucket.BucketStore;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
@@ -34,12 +34,12 @@ final class BucketCatalogueService extends UnaryGrpcService {
     /** Smaller than other pages, because the settings of a bucket can be long. */
     private static final int MAX_PAGE_WITH_SETTINGS = 200;
 
-    private final Buckets buckets;
+    private final BucketStore buckets;
     private final RegionName ownRegion;
     private final AuditLog audit;
     private final DatabaseSpaceGuard space;
 
-    BucketCatalogueService(Buckets buckets, RegionName ownRegion, AuditLog audit, DatabaseSpaceGuard space) {
+    BucketCatalogueService(BucketStore buckets, RegionName ownRegion, AuditLog audit, DatabaseSpaceGuard space) {
         super(BucketCatalogueGrpc.getServiceDescriptor());
         this.space = space;
         this.audit = audit;
@@ -77,7 +77,7 @@ final class BucketCatalogueService extends UnaryGrpcService {
                 read(request.getTenantId(), TenantId::parse),
                 PostgresTextValidator.of("the prefix", request.getPrefix()),
                 PostgresTextValidator.of("the marker", request.getAfter()),
-                ClampedPageSize.of(request.getLimit(), Buckets.MAX_PAGE));
+                ClampedPageSize.of(request.getLimit(), BucketStore.MAX_PAGE));
         ListBucketsResponse.Builder response = ListBucketsResponse.newBuilder().setMore(page.more());
         page.items().forEach(bucket -> response.addBuckets(BucketProtoConverter.message(bucket)));
         return response.build();

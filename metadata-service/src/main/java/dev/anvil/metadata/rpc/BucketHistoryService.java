@@ -35,16 +35,16 @@ import dev.anvil.api.v1.UndeleteBucketRequest;
 import dev.anvil.api.v1.UndeleteRequest;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.bucket.Buckets;
+import dev.anvil.metadata.bucket.BucketStore;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.GlobalComponent;
-import dev.anvil.metadata.history.Branches;
-import dev.anvil.metadata.history.BucketChangeRequest;
-import dev.anvil.metadata.history.BucketChanges;
-import dev.anvil.metadata.history.BucketHistories;
-import dev.anvil.metadata.history.BucketSnapshots;
+import dev.anvil.metadata.history.BranchStore;
+import dev.anvil.metadata.history.BucketHistoryStore;
+import dev.anvil.metadata.history.BucketSnapshotStore;
 import dev.anvil.metadata.history.HistoryQuotaEnforcer;
+import dev.anvil.metadata.history.RestoreAndMergeExecutor;
+import dev.anvil.metadata.history.RestoreOrMergeRequest;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
@@ -65,22 +65,22 @@ final class BucketHistoryService extends UnaryGrpcService {
     /** How long a call works on a change before it returns. */
     static final Duration CHANGE_WAIT = Duration.ofSeconds(2);
 
-    private final Buckets buckets;
-    private final BucketHistories histories;
-    private final BucketChanges changes;
-    private final BucketSnapshots snapshots;
-    private final Branches branches;
+    private final BucketStore buckets;
+    private final BucketHistoryStore histories;
+    private final RestoreAndMergeExecutor changes;
+    private final BucketSnapshotStore snapshots;
+    private final BranchStore branches;
     private final RegionalUsageStore usage;
     private final HistoryQuotaEnforcer quotas;
     private final AuditLog audit;
     private final DatabaseSpaceGuard space;
 
     BucketHistoryService(
-            Buckets buckets,
-            BucketHistories histories,
-            BucketChanges changes,
-            BucketSnapshots snapshots,
-            Branches branches,
+            BucketStore buckets,
+            BucketHistoryStore histories,
+            RestoreAndMergeExecutor changes,
+            BucketSnapshotStore snapshots,
+            BranchStore branches,
             RegionalUsageStore usage,
             HistoryQuotaEnforcer quotas,
             AuditLog audit,
@@ -114,9 +114,9 @@ final class BucketHistoryService extends UnaryGrpcService {
     History putHistorySettings(PutHistorySettingsRequest request) {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         Duration retention = request.hasRetention() ? HistoryProtoConverter.duration(request.getRetention()) : null;
-        BucketHistories.requireValidRetention(retention);
+        BucketHistoryStore.requireValidRetention(retention);
         if (request.hasSchedules()) {
-            List<BucketSnapshots.Schedule> schedules = request.getSchedules().getSchedulesList().stream()
+            List<BucketSnapshotStore.Schedule> schedules = request.getSchedules().getSchedulesList().stream()
                     .map(schedule -> read(schedule, HistoryProtoConverter::schedule))
                     .toList();
             record(
@@ -140,7 +140,7 @@ final class BucketHistoryService extends UnaryGrpcService {
         if (at == null && source.id().equals(target.id())) {
             throw ServiceFailure.invalid("a restore needs a time or a snapshot");
         }
-        BucketChangeRequest change = BucketChangeRequest.restore(
+        RestoreOrMergeRequest change = RestoreOrMergeRequest.restore(
                 target.id(),
                 new BucketId(source.id().value(), at),
                 prefix(request.getPrefix()),
@@ -151,7 +151,7 @@ final class BucketHistoryService extends UnaryGrpcService {
 
     ChangeResponse undelete(UndeleteRequest request) {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-        BucketChangeRequest change = BucketChangeRequest.undelete(
+        RestoreOrMergeRequest change = RestoreOrMergeRequest.undelete(
                 bucket.id(),
                 pointInTime(request.getDeletedAfter()),
                 prefix(request.getPrefix()),
@@ -163,13 +163,13 @@ final class BucketHistoryService extends UnaryGrpcService {
     ChangeResponse merge(MergeRequest request) {
         Bucket branch = bucket(request.getBucket(), request.getTenantId());
         Bucket target = bucket(request.getTargetBucket(), request.getTenantId());
-        BucketChangeRequest change = BucketChangeRequest.merge(target.id(), branch.id(), request.getOverwrite());
+        RestoreOrMergeRequest change = RestoreOrMergeRequest.merge(target.id(), branch.id(), request.getOverwrite());
         String detail = "started from " + branch.name() + (change.overwrite() ? ", overwriting conflicts" : "");
         return execute(change, request.getOptions(), "branch.merge", target, detail);
     }
 
     private ChangeResponse execute(
-            BucketChangeRequest change, ChangeOptions options, String action, Bucket target, String detail) {
+            RestoreOrMergeRequest change, ChangeOptions options, String action, Bucket target, String detail) {
         if (options.getDryRun()) {
             return ChangeResponse.newBuilder()
                     .setDryRun(preview(change, options.getPageToken()))
@@ -186,7 +186,7 @@ final class BucketHistoryService extends UnaryGrpcService {
                 .build();
     }
 
-    private Differences preview(BucketChangeRequest change, String pageToken) {
+    private Differences preview(RestoreOrMergeRequest change, String pageToken) {
         return HistoryProtoConverter.message(
                 changes.preview(change, read(pageToken, HistoryProtoConverter::pageStart)));
     }
@@ -202,7 +202,7 @@ final class BucketHistoryService extends UnaryGrpcService {
         Bucket first = bucket(request.getBucket(), request.getTenantId());
         Bucket second =
                 request.getOtherBucket().isEmpty() ? first : bucket(request.getOtherBucket(), request.getTenantId());
-        BucketChangeRequest change = BucketChangeRequest.restore(
+        RestoreOrMergeRequest change = RestoreOrMergeRequest.restore(
                 new BucketId(first.id().value(), pointInTime(request.getAt())),
                 new BucketId(second.id().value(), pointInTime(request.getOtherAt())),
                 prefix(request.getPrefix()),
@@ -224,7 +224,7 @@ final class BucketHistoryService extends UnaryGrpcService {
                 request.getName().isEmpty() ? snapshots.defaultName() : snapshotName(request.getName());
         Instant lock = request.hasLockedUntil() ? HistoryProtoConverter.instant(request.getLockedUntil()) : null;
         String detail = lock == null ? name.value() : name + ", locked until " + lock;
-        BucketSnapshots.Snapshot created = audit.attempt(
+        BucketSnapshotStore.Snapshot created = audit.attempt(
                 "snapshot.create", bucket.name().value(), detail, () -> snapshots.create(bucket.id(), name, lock));
         return HistoryProtoConverter.message(created, bucket.name());
     }
@@ -233,7 +233,7 @@ final class BucketHistoryService extends UnaryGrpcService {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         PointInTime.SnapshotName name = snapshotName(request.getName());
         Instant until = HistoryProtoConverter.instant(request.getLockedUntil());
-        BucketSnapshots.Snapshot locked = audit.attempt(
+        BucketSnapshotStore.Snapshot locked = audit.attempt(
                 "snapshot.lock",
                 bucket.name().value(),
                 name + " until " + until,
@@ -265,7 +265,7 @@ final class BucketHistoryService extends UnaryGrpcService {
         Duration lifetime =
                 request.hasExpiresAfter() ? HistoryProtoConverter.duration(request.getExpiresAfter()) : null;
         Long quota = request.hasQuotaBytes() ? request.getQuotaBytes() : null;
-        Branches.Branch branch = audit.attempt(
+        BranchStore.Branch branch = audit.attempt(
                 "branch.create",
                 name.value(),
                 "from " + base.name(),

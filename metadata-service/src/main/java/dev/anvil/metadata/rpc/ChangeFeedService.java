@@ -1,6 +1,6 @@
 package dev.anvil.metadata.rpc;
 
-import dev.anvil.metadata.change.ChangeBroadcaster;
+import dev.anvil.metadata.change.CacheInvalidationBroadcaster;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.v1.Change;
 import dev.anvil.metadata.v1.ChangeFeedGrpc;
@@ -10,16 +10,16 @@ import io.grpc.stub.StreamObserver;
 
 @GlobalComponent
 final class ChangeFeedService extends ChangeFeedGrpc.ChangeFeedImplBase {
-    private final ChangeBroadcaster hub;
+    private final CacheInvalidationBroadcaster hub;
     private final ShutdownSignal shutdown;
 
-    ChangeFeedService(ChangeBroadcaster hub, ShutdownSignal shutdown) {
+    ChangeFeedService(CacheInvalidationBroadcaster hub, ShutdownSignal shutdown) {
         this.hub = hub;
         this.shutdown = shutdown;
     }
 
     @Override
     public void watchChanges(WatchChangesRequest request, StreamObserver<Change> observer) {
-        new ChangeStream((ServerCallStreamObserver<Change>) observer, hub, shutdown).open();
+        new CacheInvalidationStream((ServerCallStreamObserver<Change>) observer, hub, shutdown).open();
     }
 }

@@ -4,7 +4,7 @@ import dev.anvil.catalogue.peer.EventProtoConverter;
 import dev.anvil.catalogue.queue.ObjectEvent;
 import dev.anvil.metadata.database.LongPoll;
 import dev.anvil.metadata.database.RegionalComponent;
-import dev.anvil.metadata.task.UnsentEvents;
+import dev.anvil.metadata.task.ObjectEventQueue;
 import dev.anvil.metadata.v1.EventQueueGrpc;
 import dev.anvil.metadata.v1.LeaseEventsRequest;
 import dev.anvil.metadata.v1.LeaseEventsResponse;
@@ -16,10 +16,10 @@ import java.util.List;
 
 @RegionalComponent
 final class EventQueueService extends UnaryGrpcService {
-    private final UnsentEvents events;
+    private final ObjectEventQueue events;
     private final ShutdownSignal shutdown;
 
-    EventQueueService(UnsentEvents events, ShutdownSignal shutdown) {
+    EventQueueService(ObjectEventQueue events, ShutdownSignal shutdown) {
         super(EventQueueGrpc.getServiceDescriptor());
         this.events = events;
         this.shutdown = shutdown;
@@ -27,10 +27,10 @@ final class EventQueueService extends UnaryGrpcService {
 
     LeaseEventsResponse leaseEvents(LeaseEventsRequest request) throws InterruptedException {
         Context call = Context.current();
-        Duration wait = RequestedDuration.ofMillis(request.getWaitMillis(), UnsentEvents.MAX_WAIT);
+        Duration wait = RequestedDuration.ofMillis(request.getWaitMillis(), ObjectEventQueue.MAX_WAIT);
         List<ObjectEvent> leased = events.lease(
-                ClampedPageSize.of(request.getLimit(), UnsentEvents.MAX_LEASES),
-                RequestedDuration.ofSeconds(request.getLeaseSeconds(), UnsentEvents.MAX_LEASE),
+                ClampedPageSize.of(request.getLimit(), ObjectEventQueue.MAX_LEASES),
+                RequestedDuration.ofSeconds(request.getLeaseSeconds(), ObjectEventQueue.MAX_LEASE),
                 new LongPoll(wait, () -> !call.isCancelled() && !shutdown.isShuttingDown()));
         LeaseEventsResponse.Builder response = LeaseEventsResponse.newBuilder();
         leased.forEach(event -> response.addEvents(EventProtoConverter.message(event)));
@@ -41,7 +41,7 @@ final class EventQueueService extends UnaryGrpcService {
         if (request.hasRetrySeconds()) {
             events.retry(
                     request.getEventId(),
-                    RequestedDuration.ofSeconds(request.getRetrySeconds(), UnsentEvents.MAX_LEASE));
+                    RequestedDuration.ofSeconds(request.getRetrySeconds(), ObjectEventQueue.MAX_LEASE));
         } else {
             events.complete(request.getEventId());
         }

@@ -7,10 +7,10 @@ import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.GlobalComponent;
-import dev.anvil.metadata.history.Branches;
-import dev.anvil.metadata.history.BucketChangeRequest;
-import dev.anvil.metadata.history.BucketChanges;
+import dev.anvil.metadata.history.BranchStore;
 import dev.anvil.metadata.history.HistoryExpiry;
+import dev.anvil.metadata.history.RestoreAndMergeExecutor;
+import dev.anvil.metadata.history.RestoreOrMergeRequest;
 import dev.anvil.metadata.v1.CreateStagingBucketRequest;
 import dev.anvil.metadata.v1.DeleteStagingBucketResponse;
 import dev.anvil.metadata.v1.DropOldestHistoryRequest;
@@ -25,12 +25,13 @@ import java.util.UUID;
 @GlobalComponent
 @ConditionalOnRegionalDatabase
 final class HistoryCatalogueService extends UnaryGrpcService {
-    private final Branches branches;
-    private final BucketChanges changes;
+    private final BranchStore branches;
+    private final RestoreAndMergeExecutor changes;
     private final HistoryExpiry expiry;
     private final DatabaseSpaceGuard space;
 
-    HistoryCatalogueService(Branches branches, BucketChanges changes, HistoryExpiry expiry, DatabaseSpaceGuard space) {
+    HistoryCatalogueService(
+            BranchStore branches, RestoreAndMergeExecutor changes, HistoryExpiry expiry, DatabaseSpaceGuard space) {
         super(HistoryCatalogueGrpc.getServiceDescriptor());
         this.branches = branches;
         this.changes = changes;
@@ -49,7 +50,7 @@ final class HistoryCatalogueService extends UnaryGrpcService {
         space.requireForAddition();
         BucketId target = read(request.getTargetBucketId(), IdBytesConverter::bucket);
         UUID id = changes.start(
-                BucketChangeRequest.extract(target, read(request.getStagingBucketId(), IdBytesConverter::bucket)),
+                RestoreOrMergeRequest.extract(target, read(request.getStagingBucketId(), IdBytesConverter::bucket)),
                 HistoryProtoConverter.retention(request.getOptions()));
         return HistoryProtoConverter.message(changes.await(target, id, BucketHistoryService.CHANGE_WAIT));
     }

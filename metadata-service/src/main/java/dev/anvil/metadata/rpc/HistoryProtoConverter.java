@@ -14,9 +14,9 @@ import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.bucket.DeletedBucket;
-import dev.anvil.metadata.history.Branches;
-import dev.anvil.metadata.history.BucketHistories;
-import dev.anvil.metadata.history.BucketSnapshots;
+import dev.anvil.metadata.history.BranchStore;
+import dev.anvil.metadata.history.BucketHistoryStore;
+import dev.anvil.metadata.history.BucketSnapshotStore;
 import dev.anvil.metadata.history.DifferencePage;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.model.BucketName;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class HistoryProtoConverter {
     private HistoryProtoConverter() {}
 
-    static History.Builder message(BucketHistories.History history, BucketUsage usage) {
+    static History.Builder message(BucketHistoryStore.History history, BucketUsage usage) {
         History.Builder message = History.newBuilder()
                 .setRetention(message(history.retention()))
                 .setDefaultRetention(history.defaultRetention())
@@ -40,7 +40,7 @@ final class HistoryProtoConverter {
                 .setNow(message(history.now()))
                 .setHistoryBytes(usage.historyBytes())
                 .setSnapshotBytes(usage.snapshotBytes());
-        BucketHistories.MassDeletion deletion = history.massDeletion();
+        BucketHistoryStore.MassDeletion deletion = history.massDeletion();
         if (deletion != null) {
             message.setMassDeletion(MassDeletion.newBuilder()
                     .setUndoAt(PointInTime.Time.justBefore(deletion.started()).toString())
@@ -50,7 +50,7 @@ final class HistoryProtoConverter {
         return message;
     }
 
-    static BucketChange message(dev.anvil.metadata.history.BucketChange change) {
+    static BucketChange message(dev.anvil.metadata.history.RestoreOrMergeJob change) {
         Instant published = change.published();
         return BucketChange.newBuilder()
                 .setChangeId(change.id().toString())
@@ -91,7 +91,7 @@ final class HistoryProtoConverter {
                 "the page token", new String(Base64.getUrlDecoder().decode(token), StandardCharsets.UTF_8));
     }
 
-    static Snapshot message(BucketSnapshots.Snapshot snapshot, BucketName bucket) {
+    static Snapshot message(BucketSnapshotStore.Snapshot snapshot, BucketName bucket) {
         Snapshot.Builder message = Snapshot.newBuilder()
                 .setName(snapshot.name().value())
                 .setCreated(message(snapshot.created()))
@@ -102,7 +102,7 @@ final class HistoryProtoConverter {
         return message.build();
     }
 
-    static SnapshotSchedule message(BucketSnapshots.Schedule schedule) {
+    static SnapshotSchedule message(BucketSnapshotStore.Schedule schedule) {
         return SnapshotSchedule.newBuilder()
                 .setEvery(message(schedule.every()))
                 .setKeep(message(schedule.keep()))
@@ -110,12 +110,12 @@ final class HistoryProtoConverter {
                 .build();
     }
 
-    static BucketSnapshots.Schedule schedule(SnapshotSchedule message) {
-        return new BucketSnapshots.Schedule(
+    static BucketSnapshotStore.Schedule schedule(SnapshotSchedule message) {
+        return new BucketSnapshotStore.Schedule(
                 duration(message.getEvery()), duration(message.getKeep()), message.getLocked());
     }
 
-    static Branch message(Branches.Branch branch) {
+    static Branch message(BranchStore.Branch branch) {
         Branch.Builder message = Branch.newBuilder()
                 .setName(branch.name().value())
                 .setBaseBucket(branch.base().value())

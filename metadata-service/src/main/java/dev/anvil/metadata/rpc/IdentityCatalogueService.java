@@ -13,7 +13,7 @@ import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.metadata.identity.IdentityRows;
 import dev.anvil.metadata.tenant.TenantDetails;
-import dev.anvil.metadata.tenant.Tenants;
+import dev.anvil.metadata.tenant.TenantStore;
 import dev.anvil.metadata.v1.IamRequest;
 import dev.anvil.metadata.v1.IamResponse;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
@@ -38,14 +38,14 @@ final class IdentityCatalogueService extends UnaryGrpcService {
     private final IdentityRows identities;
     private final AuthorizationLookup authorizationLookup;
     private final OidcProviderRows providers;
-    private final Tenants tenants;
+    private final TenantStore tenants;
 
     IdentityCatalogueService(
             IamActionExecutor actions,
             IdentityRows identities,
             AuthorizationLookup authorizationLookup,
             OidcProviderRows providers,
-            Tenants tenants) {
+            TenantStore tenants) {
         super(IdentityCatalogueGrpc.getServiceDescriptor());
         this.actions = actions;
         this.identities = identities;

@@ -1,9 +1,9 @@
 package dev.anvil.metadata.rpc;
 
-import dev.anvil.metadata.admin.Settings;
+import dev.anvil.metadata.admin.GatewaySettingStore;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.GlobalComponent;
-import dev.anvil.metadata.identity.AccessKeys;
+import dev.anvil.metadata.identity.AccessKeyStore;
 import dev.anvil.metadata.secret.EncryptionKeyCheck;
 import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.metadata.v1.Key;
@@ -20,13 +20,17 @@ import java.util.TreeMap;
 @GlobalComponent
 final class KeyRingService extends UnaryGrpcService {
     private final SecretEncryptor encryptor;
-    private final AccessKeys keys;
-    private final Settings settings;
+    private final AccessKeyStore keys;
+    private final GatewaySettingStore settings;
     private final EncryptionKeyCheck check;
     private final AuditLog audit;
 
     KeyRingService(
-            SecretEncryptor encryptor, AccessKeys keys, Settings settings, EncryptionKeyCheck check, AuditLog audit) {
+            SecretEncryptor encryptor,
+            AccessKeyStore keys,
+            GatewaySettingStore settings,
+            EncryptionKeyCheck check,
+            AuditLog audit) {
         super(KeyRingGrpc.getServiceDescriptor());
         this.encryptor = encryptor;
         this.keys = keys;

@@ -9,17 +9,17 @@ import dev.anvil.catalogue.listing.PageLimit;
 import dev.anvil.catalogue.peer.AttributeProtoConverter;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.peer.ListingProtoConverter;
+import dev.anvil.catalogue.peer.LockAndEncryptionProtoConverter;
 import dev.anvil.catalogue.peer.ObjectProtoConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
-import dev.anvil.catalogue.peer.VersionProtectionProtoConverter;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.RegionalComponent;
-import dev.anvil.metadata.listing.ObjectListings;
-import dev.anvil.metadata.object.ObjectCommits;
-import dev.anvil.metadata.object.ObjectDeletions;
-import dev.anvil.metadata.object.ObjectLookups;
-import dev.anvil.metadata.object.ObjectPartListings;
-import dev.anvil.metadata.object.ObjectUpdates;
+import dev.anvil.metadata.listing.ObjectLister;
+import dev.anvil.metadata.object.ObjectPartLister;
+import dev.anvil.metadata.object.ObjectTagAclAndLockUpdater;
+import dev.anvil.metadata.object.ObjectVersionCommitter;
+import dev.anvil.metadata.object.ObjectVersionDeleter;
+import dev.anvil.metadata.object.ObjectVersionFinder;
 import dev.anvil.metadata.v1.CommitObjectRequest;
 import dev.anvil.metadata.v1.CommitObjectResponse;
 import dev.anvil.metadata.v1.CopyObjectRequest;
@@ -48,21 +48,21 @@ import java.util.stream.Stream;
 /** The gRPC service for objects of the region. */
 @RegionalComponent
 final class ObjectCatalogueService extends UnaryGrpcService {
-    private final ObjectCommits commits;
-    private final ObjectLookups lookups;
-    private final ObjectDeletions deletions;
-    private final ObjectUpdates updates;
-    private final ObjectPartListings parts;
-    private final ObjectListings listings;
+    private final ObjectVersionCommitter commits;
+    private final ObjectVersionFinder lookups;
+    private final ObjectVersionDeleter deletions;
+    private final ObjectTagAclAndLockUpdater updates;
+    private final ObjectPartLister parts;
+    private final ObjectLister listings;
     private final DatabaseSpaceGuard space;
 
     ObjectCatalogueService(
-            ObjectCommits commits,
-            ObjectLookups lookups,
-            ObjectDeletions deletions,
-            ObjectUpdates updates,
-            ObjectPartListings parts,
-            ObjectListings listings,
+            ObjectVersionCommitter commits,
+            ObjectVersionFinder lookups,
+            ObjectVersionDeleter deletions,
+            ObjectTagAclAndLockUpdater updates,
+            ObjectPartLister parts,
+            ObjectLister listings,
             DatabaseSpaceGuard space) {
         super(ObjectCatalogueGrpc.getServiceDescriptor());
         this.commits = commits;
@@ -136,7 +136,7 @@ final class ObjectCatalogueService extends UnaryGrpcService {
                     request.getBypassGovernance());
         } else if (changesLock) {
             changed = updates.putLock(
-                    bucket, key, version, read(request, VersionProtectionProtoConverter::objectLockChange));
+                    bucket, key, version, read(request, LockAndEncryptionProtoConverter::objectLockChange));
         } else if (request.hasAcl()) {
             String acl = PostgresTextValidator.of("the access control list", request.getAcl());
             changed = updates.putAcl(bucket, key, version, content, acl);

@@ -5,7 +5,7 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.blob.RebalancingPasses;
+import dev.anvil.metadata.blob.RebalancingPassStore;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.v1.GetRebalancingRequest;
 import dev.anvil.metadata.v1.PauseRebalancingRequest;
@@ -29,11 +29,11 @@ import org.slf4j.LoggerFactory;
 final class RebalancingCatalogueService extends UnaryGrpcService {
     private static final Logger LOG = LoggerFactory.getLogger(RebalancingCatalogueService.class);
 
-    private final RebalancingPasses passes;
+    private final RebalancingPassStore passes;
     private final Optional<AuditLog> audit;
 
     /** @param audit present if this process also serves the global database */
-    RebalancingCatalogueService(RebalancingPasses passes, Optional<AuditLog> audit) {
+    RebalancingCatalogueService(RebalancingPassStore passes, Optional<AuditLog> audit) {
         super(RebalancingCatalogueGrpc.getServiceDescriptor());
         this.passes = passes;
         this.audit = audit;
@@ -42,7 +42,7 @@ final class RebalancingCatalogueService extends UnaryGrpcService {
     StartRebalancingResponse startRebalancing(StartRebalancingRequest request) {
         passes.startIfDue(
                 request.getDrivesHash(), Duration.ofMillis(request.getRepeatMillis()), request.getRangeBlobs());
-        RebalancingPasses.Pass pass = passes.current();
+        RebalancingPassStore.Pass pass = passes.current();
         return StartRebalancingResponse.newBuilder()
                 .setPass(pass.number())
                 .addAllOpenRanges(pass.openRanges())
@@ -86,7 +86,7 @@ final class RebalancingCatalogueService extends UnaryGrpcService {
         return message(passes.current());
     }
 
-    private static RebalancingStatus message(RebalancingPasses.Pass pass) {
+    private static RebalancingStatus message(RebalancingPassStore.Pass pass) {
         RebalancingStatus.Builder status = RebalancingStatus.newBuilder()
                 .setState(
                         switch (pass.state()) {

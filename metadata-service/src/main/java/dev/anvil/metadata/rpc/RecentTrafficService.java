@@ -9,7 +9,7 @@ import dev.anvil.api.v1.RecentRequest;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.usage.RecentRequestRows;
-import dev.anvil.metadata.usage.TrafficSamples;
+import dev.anvil.metadata.usage.TrafficSampleStore;
 import dev.anvil.metadata.v1.FindRequestsRequest;
 import dev.anvil.metadata.v1.GetTrafficRequest;
 import dev.anvil.metadata.v1.GetTrafficResponse;
@@ -41,10 +41,10 @@ final class RecentTrafficService extends UnaryGrpcService {
     private static final int MAX_FOUND_REQUESTS = 100;
     private static final int MAX_STATUS = 999;
 
-    private final TrafficSamples samples;
+    private final TrafficSampleStore samples;
     private final RecentRequestRows requests;
 
-    RecentTrafficService(TrafficSamples samples, RecentRequestRows requests) {
+    RecentTrafficService(TrafficSampleStore samples, RecentRequestRows requests) {
         super(RecentTrafficGrpc.getServiceDescriptor());
         this.requests = requests;
         this.samples = samples;

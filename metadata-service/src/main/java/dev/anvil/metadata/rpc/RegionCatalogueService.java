@@ -6,7 +6,7 @@ import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.region.Region;
-import dev.anvil.metadata.region.Regions;
+import dev.anvil.metadata.region.RegionStore;
 import dev.anvil.metadata.v1.CreateRegionRequest;
 import dev.anvil.metadata.v1.DeleteRegionRequest;
 import dev.anvil.metadata.v1.DeleteRegionResponse;
@@ -19,11 +19,11 @@ import dev.anvil.runtime.failure.ServiceFailure;
 
 @GlobalComponent
 final class RegionCatalogueService extends UnaryGrpcService {
-    private final Regions regions;
+    private final RegionStore regions;
     private final RegionName ownRegion;
     private final AuditLog audit;
 
-    RegionCatalogueService(Regions regions, RegionName ownRegion, AuditLog audit) {
+    RegionCatalogueService(RegionStore regions, RegionName ownRegion, AuditLog audit) {
         super(RegionCatalogueGrpc.getServiceDescriptor());
         this.ownRegion = ownRegion;
         this.audit = audit;

@@ -11,8 +11,8 @@ import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.LongPoll;
+import dev.anvil.metadata.replication.BucketReplicationStore;
 import dev.anvil.metadata.replication.Replication;
-import dev.anvil.metadata.replication.Replications;
 import dev.anvil.metadata.replication.VersionReplicationQueue;
 import dev.anvil.metadata.v1.DeleteReplicationRequest;
 import dev.anvil.metadata.v1.DeleteReplicationResponse;
@@ -39,13 +39,13 @@ import java.util.Optional;
 final class ReplicationCatalogueService extends UnaryGrpcService {
     private static final int MAX_PAGE = 1_000;
 
-    private final Replications replications;
+    private final BucketReplicationStore replications;
     private final Optional<VersionReplicationQueue> versions;
     private final ShutdownSignal shutdown;
     private final AuditLog audit;
 
     ReplicationCatalogueService(
-            Replications replications,
+            BucketReplicationStore replications,
             Optional<VersionReplicationQueue> versions,
             ShutdownSignal shutdown,
             AuditLog audit) {

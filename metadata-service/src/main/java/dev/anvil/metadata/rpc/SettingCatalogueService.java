@@ -1,7 +1,7 @@
 package dev.anvil.metadata.rpc;
 
 import dev.anvil.catalogue.peer.PostgresTextValidator;
-import dev.anvil.metadata.admin.Settings;
+import dev.anvil.metadata.admin.GatewaySettingStore;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.v1.DeleteSettingRequest;
@@ -20,10 +20,10 @@ final class SettingCatalogueService extends UnaryGrpcService {
     /** The audit log gets only the scheme and the host of an address, because the rest may contain a token. */
     private static final Pattern ADDRESS = Pattern.compile("^(\\w+://)(?:[^/?#]*@)?([^/?#]*).*");
 
-    private final Settings settings;
+    private final GatewaySettingStore settings;
     private final AuditLog audit;
 
-    SettingCatalogueService(Settings settings, AuditLog audit) {
+    SettingCatalogueService(GatewaySettingStore settings, AuditLog audit) {
         super(SettingCatalogueGrpc.getServiceDescriptor());
         this.settings = settings;
         this.audit = audit;

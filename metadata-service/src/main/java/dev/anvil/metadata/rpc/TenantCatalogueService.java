@@ -11,7 +11,7 @@ import dev.anvil.metadata.tenant.AccountId;
 import dev.anvil.metadata.tenant.TenantChange;
 import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.TenantName;
-import dev.anvil.metadata.tenant.Tenants;
+import dev.anvil.metadata.tenant.TenantStore;
 import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.DeleteTenantRequest;
 import dev.anvil.metadata.v1.DeleteTenantResponse;
@@ -26,10 +26,10 @@ import java.util.List;
 
 @GlobalComponent
 final class TenantCatalogueService extends UnaryGrpcService {
-    private final Tenants tenants;
+    private final TenantStore tenants;
     private final AuditLog audit;
 
-    TenantCatalogueService(Tenants tenants, AuditLog audit) {
+    TenantCatalogueService(TenantStore tenants, AuditLog audit) {
         super(TenantCatalogueGrpc.getServiceDescriptor());
         this.audit = audit;
         this.tenants = tenants;
@@ -56,7 +56,7 @@ final class TenantCatalogueService extends UnaryGrpcService {
     ListTenantsResponse listTenants(ListTenantsRequest request) {
         Page<TenantDetails> page = tenants.list(
                 PostgresTextValidator.of("the marker", request.getAfter()),
-                ClampedPageSize.of(request.getLimit(), Tenants.MAX_PAGE));
+                ClampedPageSize.of(request.getLimit(), TenantStore.MAX_PAGE));
         ListTenantsResponse.Builder response = ListTenantsResponse.newBuilder().setMore(page.more());
         page.items().forEach(tenant -> response.addTenants(toProto(tenant)));
         return response.build();

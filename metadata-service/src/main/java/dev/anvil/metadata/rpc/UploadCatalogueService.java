@@ -8,8 +8,8 @@ import dev.anvil.catalogue.peer.ObjectProtoConverter;
 import dev.anvil.catalogue.peer.UploadProtoConverter;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.RegionalComponent;
-import dev.anvil.metadata.multipart.UploadCompletions;
-import dev.anvil.metadata.multipart.Uploads;
+import dev.anvil.metadata.multipart.MultipartUploadCompleter;
+import dev.anvil.metadata.multipart.MultipartUploadStore;
 import dev.anvil.metadata.v1.AbortUploadRequest;
 import dev.anvil.metadata.v1.AbortUploadResponse;
 import dev.anvil.metadata.v1.CommitObjectResponse;
@@ -27,11 +27,12 @@ import dev.anvil.metadata.v1.UploadCatalogueGrpc;
 /** The gRPC service for multipart uploads. */
 @RegionalComponent
 final class UploadCatalogueService extends UnaryGrpcService {
-    private final Uploads uploads;
-    private final UploadCompletions completions;
+    private final MultipartUploadStore uploads;
+    private final MultipartUploadCompleter completions;
     private final DatabaseSpaceGuard space;
 
-    UploadCatalogueService(Uploads uploads, UploadCompletions completions, DatabaseSpaceGuard space) {
+    UploadCatalogueService(
+            MultipartUploadStore uploads, MultipartUploadCompleter completions, DatabaseSpaceGuard space) {
         super(UploadCatalogueGrpc.getServiceDescriptor());
         this.space = space;
         this.uploads = uploads;

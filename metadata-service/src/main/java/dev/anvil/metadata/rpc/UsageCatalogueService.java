@@ -4,7 +4,7 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.tenant.TenantName;
-import dev.anvil.metadata.tenant.Tenants;
+import dev.anvil.metadata.tenant.TenantStore;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.metadata.usage.GlobalUsageReader;
 import dev.anvil.metadata.v1.GetBucketUsageRequest;
@@ -17,9 +17,9 @@ import dev.anvil.model.TenantId;
 @GlobalComponent
 final class UsageCatalogueService extends UnaryGrpcService {
     private final GlobalUsageReader usage;
-    private final Tenants tenants;
+    private final TenantStore tenants;
 
-    UsageCatalogueService(GlobalUsageReader usage, Tenants tenants) {
+    UsageCatalogueService(GlobalUsageReader usage, TenantStore tenants) {
         super(UsageCatalogueGrpc.getServiceDescriptor());
         this.usage = usage;
         this.tenants = tenants;

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.upkeep;
 
-import dev.anvil.metadata.blob.ShardAgeSettings;
+import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.usage.RegionalUsageStore;
@@ -20,7 +20,7 @@ class UpkeepConfiguration {
             RegionalDatabase database,
             RegionalUsageStore usage,
             Optional<ReportedUsageRows> reported,
-            ShardAgeSettings shardAgeSettings,
+            ShardDeletionSafetySettings shardAgeSettings,
             UpkeepSettings upkeepSettings) {
         CatalogueMaintenance upkeep =
                 new CatalogueMaintenance(database, usage, reported, shardAgeSettings.commitRetention());

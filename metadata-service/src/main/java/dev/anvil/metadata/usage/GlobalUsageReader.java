@@ -1,7 +1,7 @@
 package dev.anvil.metadata.usage;
 
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.metadata.bucket.Buckets;
+import dev.anvil.metadata.bucket.BucketStore;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 /** The usage of buckets and tenants over all regions: exact for this region, as last reported for others. */
 @GlobalComponent
 public final class GlobalUsageReader {
-    private final Buckets buckets;
+    private final BucketStore buckets;
     private final RegionName ownRegion;
     private final Optional<RegionalUsageStore> localUsage;
     private final ReportedUsageRows reported;
 
     GlobalUsageReader(
-            Buckets buckets,
+            BucketStore buckets,
             RegionName ownRegion,
             Optional<RegionalUsageStore> localUsage,
             ReportedUsageRows reported) {

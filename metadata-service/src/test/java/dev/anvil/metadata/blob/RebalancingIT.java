@@ -39,11 +39,12 @@ class RebalancingIT {
     private static final RegionalCatalogue CATALOGUE = new RegionalCatalogue();
 
     /** The same catalogue with rules under which shards become garbage immediately. */
-    private static final Blobs SWEEPING = new Blobs(
-            CATALOGUE.database, new ShardAgeSettings(Duration.ofMillis(1), Duration.ofMillis(2), Duration.ZERO));
+    private static final BlobPlacementStore SWEEPING = new BlobPlacementStore(
+            CATALOGUE.database,
+            new ShardDeletionSafetySettings(Duration.ofMillis(1), Duration.ofMillis(2), Duration.ZERO));
 
     private final BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
-    private final RebalancingPasses passes = new RebalancingPasses(CATALOGUE.database);
+    private final RebalancingPassStore passes = new RebalancingPassStore(CATALOGUE.database);
 
     @AfterAll
     static void close() {
@@ -53,7 +54,7 @@ class RebalancingIT {
     @BeforeEach
     void finishThePass() {
         passes.setPaused(false);
-        RebalancingPasses.Pass pass = passes.current();
+        RebalancingPassStore.Pass pass = passes.current();
         pass.openRanges()
                 .forEach(range -> assertThat(passes.report(new RebalanceRangeId(pass.number(), range), FINISHED))
                         .isEmpty());
@@ -154,7 +155,7 @@ class RebalancingIT {
 
         passes.startIfDue(1, DAY, 15);
 
-        RebalancingPasses.Pass pass = passes.current();
+        RebalancingPassStore.Pass pass = passes.current();
         assertThat(pass.openRanges()).hasSizeBetween(4, 6);
         List<BlobId> listed = new ArrayList<>();
         for (int number : pass.openRanges()) {
@@ -196,15 +197,15 @@ class RebalancingIT {
         passes.startIfDue(4, DAY, 1);
         long ranges = passes.current().openRanges().size();
         RebalanceRangeId range = new RebalanceRangeId(passes.current().number(), 0);
-        assertThat(passes.current().state()).isEqualTo(RebalancingPasses.State.CHECKING);
+        assertThat(passes.current().state()).isEqualTo(RebalancingPassStore.State.CHECKING);
 
         assertThat(passes.report(range, new RangeProgress(100, OptionalLong.of(900), 10, 0, false, false)))
                 .isPresent();
         assertThat(passes.report(range, new RangeProgress(300, OptionalLong.of(600), 20, 0, false, false)))
                 .isPresent();
 
-        RebalancingPasses.Pass pass = passes.current();
-        assertThat(pass.state()).isEqualTo(RebalancingPasses.State.MOVING);
+        RebalancingPassStore.Pass pass = passes.current();
+        assertThat(pass.state()).isEqualTo(RebalancingPassStore.State.MOVING);
         assertThat(pass.movedBytes()).isEqualTo(400);
         assertThat(pass.remainingBytes())
                 .as("with the other ranges like this one")
@@ -214,11 +215,11 @@ class RebalancingIT {
         passes.setPaused(true);
         assertThat(passes.report(range, new RangeProgress(0, OptionalLong.empty(), 0, 0, true, false)))
                 .hasValueSatisfying(open -> assertThat(open.paused()).isTrue());
-        assertThat(passes.current().state()).isEqualTo(RebalancingPasses.State.PAUSED);
+        assertThat(passes.current().state()).isEqualTo(RebalancingPassStore.State.PAUSED);
         passes.setPaused(false);
-        assertThat(passes.current().state()).isEqualTo(RebalancingPasses.State.WAITING);
+        assertThat(passes.current().state()).isEqualTo(RebalancingPassStore.State.WAITING);
         finishThePass();
-        assertThat(passes.current().state()).isEqualTo(RebalancingPasses.State.IDLE);
+        assertThat(passes.current().state()).isEqualTo(RebalancingPassStore.State.IDLE);
         assertThat(passes.current().remainingBytes()).isZero();
     }
 

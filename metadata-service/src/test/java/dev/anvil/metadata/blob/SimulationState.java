@@ -125,15 +125,15 @@ final class SimulationState {
     }
 
     /** Returns the rules for the simulated hour. */
-    ShardAgeSettings rules() {
+    ShardDeletionSafetySettings rules() {
         Duration since = Duration.between(began, Instant.now()).plus(Duration.ofHours((long) HOURS - hour));
         Duration commitAge = disabled == DisabledRule.COMMIT_AGE ? Duration.ofDays(9) : COMMIT_AGE;
         Duration sweepAge = disabled == DisabledRule.SWEEP_AGE ? Duration.ofMinutes(30) : SWEEP_AGE;
-        return new ShardAgeSettings(commitAge.plus(since), sweepAge.plus(since), Duration.ZERO);
+        return new ShardDeletionSafetySettings(commitAge.plus(since), sweepAge.plus(since), Duration.ZERO);
     }
 
-    Blobs blobs() {
-        return new Blobs(catalogue.database, rules());
+    BlobPlacementStore blobs() {
+        return new BlobPlacementStore(catalogue.database, rules());
     }
 
     Instant simulatedTime() {

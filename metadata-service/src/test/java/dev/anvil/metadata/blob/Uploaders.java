@@ -3,8 +3,8 @@ package dev.anvil.metadata.blob;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.CommittedVersion;
-import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.multipart.CompletedPart;
 import dev.anvil.catalogue.multipart.NewUpload;
@@ -13,8 +13,8 @@ import dev.anvil.catalogue.multipart.UploadCompletion;
 import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.BlobSimulation.Step;
-import dev.anvil.metadata.multipart.UploadCompletions;
-import dev.anvil.metadata.multipart.Uploads;
+import dev.anvil.metadata.multipart.MultipartUploadCompleter;
+import dev.anvil.metadata.multipart.MultipartUploadStore;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectKey;
@@ -105,7 +105,7 @@ final class Uploaders {
                 upload,
                 RegionalCatalogue.versionId(),
                 parts,
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 List.of(),
                 OptionalLong.empty(),
                 null,
@@ -119,7 +119,7 @@ final class Uploaders {
     }
 
     private void send(UploadCompletion completion) {
-        CommittedVersion answer = new UploadCompletions(
+        CommittedVersion answer = new MultipartUploadCompleter(
                         state.catalogue().database, new BlobSqlParameters(state.rules()))
                 .complete(completion);
         CommittedVersion before = answers.putIfAbsent(completion.upload(), answer);
@@ -130,8 +130,9 @@ final class Uploaders {
         any().ifPresent(upload -> SimulationState.allowRefusal(() -> uploads().abort(upload), "NO_SUCH_UPLOAD"));
     }
 
-    private Uploads uploads() {
-        return new Uploads(state.catalogue().database, new BlobSqlParameters(state.rules()), InstantSource.system());
+    private MultipartUploadStore uploads() {
+        return new MultipartUploadStore(
+                state.catalogue().database, new BlobSqlParameters(state.rules()), InstantSource.system());
     }
 
     private Optional<UploadRef> any() {

@@ -1,10 +1,10 @@
 package dev.anvil.metadata.blob;
 
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.BlobSimulation.Step;
-import dev.anvil.metadata.object.ObjectCommits;
+import dev.anvil.metadata.object.ObjectVersionCommitter;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.model.VersionId;
@@ -24,12 +24,14 @@ final class Writers {
         Instant created = state.simulatedTime();
         BlobLayout blob = RegionalCatalogue.blob(100, created);
         VersionId id = VersionId.create(created);
-        ObjectCommit commit = RegionalCatalogue.commit(state.bucket(), state.key(), id, 100, blob, Preconditions.NONE);
+        ObjectCommit commit =
+                RegionalCatalogue.commit(state.bucket(), state.key(), id, 100, blob, WritePreconditions.NONE);
         write(
                 rest,
                 blob,
                 () -> SimulationState.allowRefusal(
-                        () -> new ObjectCommits(state.catalogue().database, new BlobSqlParameters(state.rules()))
+                        () -> new ObjectVersionCommitter(
+                                        state.catalogue().database, new BlobSqlParameters(state.rules()))
                                 .commit(commit),
                         "SHARD_TOO_OLD"));
     }

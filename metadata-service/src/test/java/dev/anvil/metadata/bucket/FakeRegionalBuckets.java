@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * {@code receiving} receive replicas. With
  * {@code answersAreLost} it executes a call and then fails.
  */
-final class FakeRegionalBuckets implements RegionalBuckets {
+final class FakeRegionalBuckets implements RegionalBucketStore {
     final Map<BucketId, Versioning> open = new ConcurrentHashMap<>();
     final Set<BucketId> closed = ConcurrentHashMap.newKeySet();
     final Set<BucketId> full = ConcurrentHashMap.newKeySet();

@@ -7,8 +7,8 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
-import dev.anvil.metadata.blob.ShardAgeSettings;
-import dev.anvil.metadata.change.ChangeNotifier;
+import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
+import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
@@ -52,16 +52,17 @@ class RegionalBucketReconcilerIT {
     private static final TenantId TENANT = TenantId.create();
 
     private Instant now = Instant.EPOCH;
-    private final Buckets buckets = new Buckets(
+    private final BucketStore buckets = new BucketStore(
             new BucketRows(GLOBAL_JDBC),
             new LocalRegion(
                     REGION,
                     Optional.of(new RegionalBucketRows(
                             new RegionalDatabase(REGIONAL_JDBC, transactions(REGIONAL.dataSource())),
-                            new ShardAgeSettings(Duration.ofHours(24), Duration.ofHours(48), Duration.ofSeconds(30)),
+                            new ShardDeletionSafetySettings(
+                                    Duration.ofHours(24), Duration.ofHours(48), Duration.ofSeconds(30)),
                             RegionalCatalogue.WITHOUT_HISTORY))),
             transactions(GLOBAL.dataSource()),
-            new ChangeNotifier(GLOBAL_JDBC),
+            new CacheInvalidationNotifier(GLOBAL_JDBC),
             InstantSource.system());
 
     @BeforeAll
@@ -263,7 +264,8 @@ class RegionalBucketReconcilerIT {
 
     private RegionalBucketReconciler comparison(DataSource global) {
         JdbcClient jdbc = JdbcClient.create(global);
-        return new RegionalBucketReconciler(REGION, jdbc, transactions(global), new ChangeNotifier(jdbc), () -> now);
+        return new RegionalBucketReconciler(
+                REGION, jdbc, transactions(global), new CacheInvalidationNotifier(jdbc), () -> now);
     }
 
     private static TransactionTemplate transactions(DataSource dataSource) {

@@ -110,10 +110,10 @@ class HistoryConcurrencyIT {
                 // The states of later rounds are those of a bucket with a published restore.
                 history.changes.list(bucket).forEach(change -> finish(bucket, change.id()));
                 UUID change = history.changes.start(
-                        BucketChangeRequest.restore(
+                        RestoreOrMergeRequest.restore(
                                 bucket, bucket.at(anySnapshot(bucket).name()), "k", false),
                         null);
-                history.advanceWhile(BucketChange.State.PREPARING, bucket, change);
+                history.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
             }
             history.changes.list(bucket).forEach(change -> finish(bucket, change.id()));
         }
@@ -134,14 +134,14 @@ class HistoryConcurrencyIT {
             putGeneration(bucket, generation);
             generations.add(history.snapshot(bucket, "s" + generation));
         }
-        history.run(BucketChangeRequest.restore(bucket, generations.removeFirst(), "k", false));
+        history.run(RestoreOrMergeRequest.restore(bucket, generations.removeFirst(), "k", false));
 
         try (Clients clients = new Clients()) {
             readGenerations(clients, bucket);
             for (BucketId generation : generations) {
                 finish(
                         bucket,
-                        history.changes.start(BucketChangeRequest.restore(bucket, generation, "k", false), null));
+                        history.changes.start(RestoreOrMergeRequest.restore(bucket, generation, "k", false), null));
             }
         }
 
@@ -159,7 +159,7 @@ class HistoryConcurrencyIT {
             readGenerations(clients, bucket);
             for (int generation = 2; generation <= ROUNDS; generation++) {
                 putGeneration(branch, generation);
-                finish(bucket, history.changes.start(BucketChangeRequest.merge(bucket, branch, false), null));
+                finish(bucket, history.changes.start(RestoreOrMergeRequest.merge(bucket, branch, false), null));
             }
         }
 
@@ -173,7 +173,7 @@ class HistoryConcurrencyIT {
         BucketId snapshot = history.snapshot(bucket, "start");
         for (int round = 0; round < ROUNDS; round++) {
             KEYS.forEach(key -> catalogue.put(bucket, key, 2));
-            UUID change = history.changes.start(BucketChangeRequest.restore(bucket, snapshot, "", false), null);
+            UUID change = history.changes.start(RestoreOrMergeRequest.restore(bucket, snapshot, "", false), null);
             Map<String, Long> expected = new ConcurrentHashMap<>(generation(1));
 
             try (Clients clients = new Clients()) {
@@ -201,8 +201,8 @@ class HistoryConcurrencyIT {
         BucketId first = history.snapshot(bucket, "first");
         putGeneration(bucket, 2);
         BucketId second = history.snapshot(bucket, "second");
-        UUID change = history.changes.start(BucketChangeRequest.restore(bucket, first, "", false), null);
-        history.advanceWhile(BucketChange.State.PREPARING, bucket, change);
+        UUID change = history.changes.start(RestoreOrMergeRequest.restore(bucket, first, "", false), null);
+        history.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
 
         for (int applied = 0; applied < 3; applied++) {
             killStepAtKey(change, KEYS.getLast());
@@ -217,7 +217,7 @@ class HistoryConcurrencyIT {
             assertThat(history.sizes(bucket)).isEqualTo(generation(1));
         }
 
-        assertThat(history.state(bucket, change).state()).isEqualTo(BucketChange.State.DONE);
+        assertThat(history.state(bucket, change).state()).isEqualTo(RestoreOrMergeJob.State.DONE);
         assertThat(history.sizes(second)).isEqualTo(generation(2));
     }
 
@@ -229,7 +229,7 @@ class HistoryConcurrencyIT {
         catalogue.put(branch, "a", 1);
         catalogue.put(branch, "b", 2);
         catalogue.put(bucket, "b", 3);
-        UUID change = history.changes.start(BucketChangeRequest.merge(bucket, branch, false), null);
+        UUID change = history.changes.start(RestoreOrMergeRequest.merge(bucket, branch, false), null);
 
         CompletableFuture<Void> step = catalogue.database.transaction(_ -> {
             catalogue.database.call("select lock_bucket(?)", bucket.value());
@@ -352,10 +352,10 @@ class HistoryConcurrencyIT {
     }
 
     private void finish(BucketId bucket, UUID change) {
-        history.advanceWhile(BucketChange.State.PREPARING, bucket, change);
-        assertThat(history.advanceWhile(BucketChange.State.APPLYING, bucket, change)
+        history.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
+        assertThat(history.advanceWhile(RestoreOrMergeJob.State.APPLYING, bucket, change)
                         .state())
-                .isEqualTo(BucketChange.State.DONE);
+                .isEqualTo(RestoreOrMergeJob.State.DONE);
     }
 
     private long storedBytes(BucketId bucket, String key) {
@@ -364,7 +364,7 @@ class HistoryConcurrencyIT {
                 .sum();
     }
 
-    private BucketSnapshots.Snapshot anySnapshot(BucketId bucket) {
+    private BucketSnapshotStore.Snapshot anySnapshot(BucketId bucket) {
         return any(history.snapshots.list(bucket));
     }
 

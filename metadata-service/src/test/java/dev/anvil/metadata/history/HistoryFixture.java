@@ -3,8 +3,8 @@ package dev.anvil.metadata.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
@@ -41,9 +41,9 @@ import java.util.UUID;
 /** A catalogue with short methods for its history. Tests tell objects apart by their sizes. */
 final class HistoryFixture implements AutoCloseable {
     final RegionalCatalogue catalogue;
-    final BucketChanges changes;
-    final BucketSnapshots snapshots;
-    final BucketHistories histories;
+    final RestoreAndMergeExecutor changes;
+    final BucketSnapshotStore snapshots;
+    final BucketHistoryStore histories;
 
     HistoryFixture() {
         this(new RegionalCatalogue());
@@ -51,9 +51,10 @@ final class HistoryFixture implements AutoCloseable {
 
     HistoryFixture(RegionalCatalogue catalogue) {
         this.catalogue = catalogue;
-        changes = new BucketChanges(catalogue.database, RegionalCatalogue.RULES);
-        snapshots = new BucketSnapshots(catalogue.database, InstantSource.system());
-        histories = new BucketHistories(catalogue.database, RegionalCatalogue.WITHOUT_HISTORY, RegionalCatalogue.RULES);
+        changes = new RestoreAndMergeExecutor(catalogue.database, RegionalCatalogue.RULES);
+        snapshots = new BucketSnapshotStore(catalogue.database, InstantSource.system());
+        histories =
+                new BucketHistoryStore(catalogue.database, RegionalCatalogue.WITHOUT_HISTORY, RegionalCatalogue.RULES);
     }
 
     /** Returns a bucket that keeps its history for a day. */
@@ -105,7 +106,7 @@ final class HistoryFixture implements AutoCloseable {
                 upload,
                 RegionalCatalogue.versionId(),
                 List.of(new CompletedPart(1, etag, List.of())),
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 List.of(),
                 OptionalLong.empty(),
                 null,
@@ -116,18 +117,19 @@ final class HistoryFixture implements AutoCloseable {
         catalogue.updates.putTags(bucket, new ObjectKey(key), null, null, List.of(new Tag("t", value)));
     }
 
-    BucketChange run(BucketChangeRequest request) {
-        BucketChange change = changes.await(request.target(), changes.start(request, null), Duration.ofMinutes(20));
+    RestoreOrMergeJob run(RestoreOrMergeRequest request) {
+        RestoreOrMergeJob change =
+                changes.await(request.target(), changes.start(request, null), Duration.ofMinutes(20));
         assertThat(change.isRunning()).as("the change has ended").isFalse();
         return change;
     }
 
-    BucketChange state(BucketId bucket, UUID change) {
+    RestoreOrMergeJob state(BucketId bucket, UUID change) {
         return changes.await(bucket, change, Duration.ZERO);
     }
 
     /** Executes steps of one key until the change has left this state. */
-    BucketChange advanceWhile(BucketChange.State state, BucketId bucket, UUID change) {
+    RestoreOrMergeJob advanceWhile(RestoreOrMergeJob.State state, BucketId bucket, UUID change) {
         while (state(bucket, change).state() == state) {
             changes.advance(change, 1, Duration.ZERO);
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
@@ -73,11 +73,11 @@ class HistoryIT {
         CATALOGUE.delete(bucket, "a/deleted");
         CATALOGUE.delete(bucket, "b");
 
-        BucketChange change = HISTORY.run(BucketChangeRequest.undelete(bucket, since, "a/", false));
+        RestoreOrMergeJob change = HISTORY.run(RestoreOrMergeRequest.undelete(bucket, since, "a/", false));
 
         assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("a/deleted", 3L, "a/kept", 3L));
         assertThat(change).extracting("added", "replaced", "deleted", "bytes").containsExactly(1L, 0L, 0L, 3L);
-        HISTORY.run(BucketChangeRequest.undelete(bucket, null, "", false));
+        HISTORY.run(RestoreOrMergeRequest.undelete(bucket, null, "", false));
         assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("a/earlier", "a/deleted", "a/kept", "b");
     }
 
@@ -89,7 +89,7 @@ class HistoryIT {
         HISTORY.histories.setRetention(branch, Duration.ZERO);
         CATALOGUE.expireHistory();
 
-        HISTORY.run(BucketChangeRequest.undelete(branch, null, "k", true));
+        HISTORY.run(RestoreOrMergeRequest.undelete(branch, null, "k", true));
 
         assertThat(HISTORY.sizes(branch)).isEqualTo(Map.of("k", 1L));
     }
@@ -102,13 +102,13 @@ class HistoryIT {
         CATALOGUE.put(bucket, "k", 2);
         CATALOGUE.put(bucket, "new", 3);
         Retention retention = new Retention(RetentionMode.COMPLIANCE, tomorrow);
-        UUID change = HISTORY.changes.start(BucketChangeRequest.restore(bucket, past, "", false), retention);
+        UUID change = HISTORY.changes.start(RestoreOrMergeRequest.restore(bucket, past, "", false), retention);
 
-        HISTORY.advanceWhile(BucketChange.State.PREPARING, bucket, change);
+        HISTORY.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
         ObjectVersion published = CATALOGUE.get(bucket, "k");
         assertThat(CATALOGUE.get(bucket, "k", published.version())).isEqualTo(published);
         refused(RefusalReason.CATALOGUE_AWAY, () -> versions(bucket));
-        HISTORY.advanceWhile(BucketChange.State.APPLYING, bucket, change);
+        HISTORY.advanceWhile(RestoreOrMergeJob.State.APPLYING, bucket, change);
 
         assertThat(CATALOGUE.get(bucket, "k").version()).isEqualTo(published.version());
         assertThat(versions(bucket)).containsExactly("k 1", "k 2", "k 1", "new 0", "new 3");
@@ -125,8 +125,8 @@ class HistoryIT {
 
         refused(
                 RefusalReason.BUCKET_NOT_EMPTY,
-                () -> HISTORY.run(BucketChangeRequest.restore(target, bucket, "", false)));
-        HISTORY.run(BucketChangeRequest.restore(target, bucket, "a/", false));
+                () -> HISTORY.run(RestoreOrMergeRequest.restore(target, bucket, "", false)));
+        HISTORY.run(RestoreOrMergeRequest.restore(target, bucket, "a/", false));
 
         assertThat(HISTORY.sizes(target)).isEqualTo(Map.of("a/k", 1L, "other", 2L));
         assertThat(CATALOGUE.get(target, "a/k").attributes()).isEqualTo(ObjectAttributes.NONE);
@@ -138,7 +138,7 @@ class HistoryIT {
         CATALOGUE.put(bucket, "a", 1);
         CATALOGUE.put(bucket, "b/k", 1);
 
-        DifferencePage page = HISTORY.changes.preview(BucketChangeRequest.restore(bucket, empty, "b/", false), "a");
+        DifferencePage page = HISTORY.changes.preview(RestoreOrMergeRequest.restore(bucket, empty, "b/", false), "a");
 
         assertThat(page.differences()).map(DifferencePage.Difference::key).containsExactly("b/k");
     }
@@ -204,15 +204,15 @@ class HistoryIT {
         CATALOGUE.put(bucket, "new", 3);
         CATALOGUE.buckets.setNotifications(bucket, new BucketName("photos"), "<rules/>");
 
-        HISTORY.run(BucketChangeRequest.restore(bucket, past, "", false));
+        HISTORY.run(RestoreOrMergeRequest.restore(bucket, past, "", false));
         BucketId branch = HISTORY.branch(bucket);
         HISTORY.putMultipart(branch, "added", 4);
         CATALOGUE.delete(branch, "same");
-        HISTORY.run(BucketChangeRequest.merge(bucket, branch, false));
+        HISTORY.run(RestoreOrMergeRequest.merge(bucket, branch, false));
         CATALOGUE.put(branch, "conflict", 5);
         CATALOGUE.put(branch, "refused", 5);
         CATALOGUE.put(bucket, "conflict", 6);
-        HISTORY.run(BucketChangeRequest.merge(bucket, branch, false));
+        HISTORY.run(RestoreOrMergeRequest.merge(bucket, branch, false));
 
         assertThat(column("select type || ' ' || key from event where bucket_id = ? order by event_id", bucket))
                 .containsExactly(
@@ -233,14 +233,14 @@ class HistoryIT {
         CATALOGUE.put(bucket, "k", 2);
         CATALOGUE.put(bucket, "new", 3);
 
-        UUID change = HISTORY.changes.start(BucketChangeRequest.restore(bucket, past, "", false), null);
-        HISTORY.advanceWhile(BucketChange.State.PREPARING, bucket, change);
+        UUID change = HISTORY.changes.start(RestoreOrMergeRequest.restore(bucket, past, "", false), null);
+        HISTORY.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
         // The restore is visible, but its rows are not applied yet.
         CATALOGUE.put(bucket, "k", 4);
-        HISTORY.advanceWhile(BucketChange.State.APPLYING, bucket, change);
+        HISTORY.advanceWhile(RestoreOrMergeJob.State.APPLYING, bucket, change);
         BucketId branch = HISTORY.branch(bucket);
         HISTORY.putMultipart(branch, "k", 5);
-        HISTORY.run(BucketChangeRequest.merge(bucket, branch, false));
+        HISTORY.run(RestoreOrMergeRequest.merge(bucket, branch, false));
 
         assertThat(column("""
                         select u.key || ' ' || v.size
@@ -259,7 +259,8 @@ class HistoryIT {
         BucketId snapshot = HISTORY.snapshot(bucket, "before");
         BucketId branch = HISTORY.branch(bucket);
         // As the lifecycle worker sends them.
-        Preconditions unchanged = new Preconditions(listed.etag().value(), null, null, listed.modified(), null);
+        WritePreconditions unchanged =
+                new WritePreconditions(listed.etag().value(), null, null, listed.modified(), null);
         DeletionRequest expiration = new DeletionRequest(new ObjectKey("k"), null, unchanged);
 
         CATALOGUE.deletions.delete(bucket, expiration);
@@ -274,10 +275,10 @@ class HistoryIT {
         assertThat(List.of(snapshot, branch))
                 .allSatisfy(state -> assertThat(HISTORY.sizes(state)).isEqualTo(Map.of("k", 7L)));
 
-        UUID change = HISTORY.changes.start(BucketChangeRequest.restore(bucket, snapshot, "", false), null);
-        HISTORY.advanceWhile(BucketChange.State.PREPARING, bucket, change);
+        UUID change = HISTORY.changes.start(RestoreOrMergeRequest.restore(bucket, snapshot, "", false), null);
+        HISTORY.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
         refused(RefusalReason.PRECONDITION_FAILED, () -> CATALOGUE.deletions.delete(bucket, expiration));
-        HISTORY.advanceWhile(BucketChange.State.APPLYING, bucket, change);
+        HISTORY.advanceWhile(RestoreOrMergeJob.State.APPLYING, bucket, change);
         refused(RefusalReason.PRECONDITION_FAILED, () -> CATALOGUE.deletions.delete(bucket, expiration));
         assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 7L));
     }
@@ -313,7 +314,7 @@ class HistoryIT {
         CATALOGUE.put(bucket, "k", 1);
         BucketId first = HISTORY.now(bucket);
         CATALOGUE.delete(bucket, "k");
-        HISTORY.run(BucketChangeRequest.restore(bucket, first, "", false));
+        HISTORY.run(RestoreOrMergeRequest.restore(bucket, first, "", false));
         CATALOGUE
                 .jdbc
                 .sql("update object_version set copied = ? where bucket_id = ?")
@@ -321,7 +322,7 @@ class HistoryIT {
                 .update();
         CATALOGUE.put(bucket, "k", 2);
 
-        HISTORY.run(BucketChangeRequest.restore(bucket, first, "", false));
+        HISTORY.run(RestoreOrMergeRequest.restore(bucket, first, "", false));
 
         assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 1L));
     }
@@ -424,9 +425,9 @@ class HistoryIT {
 
     @Test
     void schedulesThatAreDueShareASnapshotWhichExpires() {
-        List<BucketSnapshots.Schedule> schedules = List.of(
-                new BucketSnapshots.Schedule(Duration.ofDays(1), Duration.ofDays(2), true),
-                new BucketSnapshots.Schedule(Duration.ofDays(7), Duration.ofDays(30), false));
+        List<BucketSnapshotStore.Schedule> schedules = List.of(
+                new BucketSnapshotStore.Schedule(Duration.ofDays(1), Duration.ofDays(2), true),
+                new BucketSnapshotStore.Schedule(Duration.ofDays(7), Duration.ofDays(30), false));
         HISTORY.snapshots.setSchedules(bucket, schedules);
         assertThat(HISTORY.snapshots.followSchedules()).isTrue();
         HISTORY.snapshots.setSchedules(bucket, schedules);
@@ -457,10 +458,10 @@ class HistoryIT {
 
         keys.subList(50, 150).forEach(key -> CATALOGUE.put(bucket, key, 2));
 
-        BucketHistories.MassDeletion deletion = Objects.requireNonNull(massDeletion());
+        BucketHistoryStore.MassDeletion deletion = Objects.requireNonNull(massDeletion());
         assertThat(deletion.objects()).isEqualTo(150);
         BucketId before = bucket.at(PointInTime.Time.justBefore(deletion.started()));
-        HISTORY.run(BucketChangeRequest.restore(bucket, before, "", false));
+        HISTORY.run(RestoreOrMergeRequest.restore(bucket, before, "", false));
         assertThat(HISTORY.sizes(bucket).values()).hasSize(150).containsOnly(1L);
         assertThat(massDeletion()).isNull();
     }
@@ -473,9 +474,9 @@ class HistoryIT {
             CATALOGUE.put(archive, "k" + (i + 10), 2);
         }
 
-        HISTORY.run(BucketChangeRequest.extract(bucket, archive));
+        HISTORY.run(RestoreOrMergeRequest.extract(bucket, archive));
 
-        BucketHistories.MassDeletion deletion = Objects.requireNonNull(massDeletion());
+        BucketHistoryStore.MassDeletion deletion = Objects.requireNonNull(massDeletion());
         assertThat(deletion.objects()).isEqualTo(110);
         assertThat(HISTORY.sizes(bucket.at(PointInTime.Time.justBefore(deletion.started())))
                         .values())
@@ -502,7 +503,7 @@ class HistoryIT {
         CATALOGUE.put(branch, "empty", 0);
         CATALOGUE.delete(branch, "deleted");
         UUID change = HISTORY.changes.start(
-                BucketChangeRequest.merge(bucket, branch, false), null, new Quota(bytes, objects));
+                RestoreOrMergeRequest.merge(bucket, branch, false), null, new Quota(bytes, objects));
         CATALOGUE.put(bucket, "meanwhile", 10);
         Map<String, Long> before = HISTORY.sizes(bucket);
 
@@ -514,7 +515,7 @@ class HistoryIT {
         } else {
             refused(RefusalReason.QUOTA_EXCEEDED, () -> HISTORY.changes.await(bucket, change, Duration.ofMinutes(1)));
             assertThat(HISTORY.sizes(bucket)).isEqualTo(before);
-            assertThat(HISTORY.run(BucketChangeRequest.merge(bucket, branch, false))
+            assertThat(HISTORY.run(RestoreOrMergeRequest.merge(bucket, branch, false))
                             .added())
                     .as("a later merge without a quota")
                     .isEqualTo(2);
@@ -528,7 +529,7 @@ class HistoryIT {
         CATALOGUE.put(bucket, "k", 11);
 
         UUID change =
-                HISTORY.changes.start(BucketChangeRequest.restore(bucket, past, "", false), null, new Quota(0L, 0L));
+                HISTORY.changes.start(RestoreOrMergeRequest.restore(bucket, past, "", false), null, new Quota(0L, 0L));
 
         assertThat(HISTORY.changes.await(bucket, change, Duration.ofMinutes(1)).replaced())
                 .isEqualTo(1);
@@ -546,7 +547,7 @@ class HistoryIT {
         assertThat(massDeletion()).isNull();
     }
 
-    private BucketHistories.@Nullable MassDeletion massDeletion() {
+    private BucketHistoryStore.@Nullable MassDeletion massDeletion() {
         CATALOGUE.usage.aggregate();
         CATALOGUE.database.call("select note_mass_deletions()");
         return HISTORY.histories.describe(bucket).massDeletion();

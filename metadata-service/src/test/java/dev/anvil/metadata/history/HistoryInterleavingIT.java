@@ -69,7 +69,7 @@ class HistoryInterleavingIT {
         BucketId bucket = history.bucket(Versioning.OFF);
         catalogue.put(bucket, "key", 1);
         catalogue.delete(bucket, "key");
-        UUID change = history.changes.start(BucketChangeRequest.undelete(bucket, null, "", false), null);
+        UUID change = history.changes.start(RestoreOrMergeRequest.undelete(bucket, null, "", false), null);
         history.changes.advance(change, 10, Duration.ZERO);
         catalogue.expiry.dropWhile(bucket, () -> true);
 
@@ -88,12 +88,12 @@ class HistoryInterleavingIT {
         catalogue.put(bucket, "key", 2);
         VersionId replaced = catalogue.get(bucket, "key").version();
         catalogue.buckets.setVersioning(bucket, Versioning.ENABLED);
-        UUID change = history.changes.start(BucketChangeRequest.restore(bucket, snapshot, "", false), null);
-        history.advanceWhile(BucketChange.State.PREPARING, bucket, change);
+        UUID change = history.changes.start(RestoreOrMergeRequest.restore(bucket, snapshot, "", false), null);
+        history.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
         VersionId restored = catalogue.get(bucket, "key").version();
 
         catalogue.buckets.setVersioning(bucket, Versioning.SUSPENDED);
-        history.advanceWhile(BucketChange.State.APPLYING, bucket, change);
+        history.advanceWhile(RestoreOrMergeJob.State.APPLYING, bucket, change);
 
         assertThat(catalogue.get(bucket, "key", replaced).size()).isEqualTo(2);
         assertThat(catalogue.get(bucket, "key", restored).size()).isEqualTo(1);
@@ -105,9 +105,9 @@ class HistoryInterleavingIT {
         BucketId bucket = history.bucket(versioning);
         catalogue.put(bucket, "tagged", 1);
         long size = 1;
-        for (BucketChangeRequest request : List.of(
-                BucketChangeRequest.extract(bucket, history.stagingBucket()),
-                BucketChangeRequest.merge(bucket, history.branch(bucket), true))) {
+        for (RestoreOrMergeRequest request : List.of(
+                RestoreOrMergeRequest.extract(bucket, history.stagingBucket()),
+                RestoreOrMergeRequest.merge(bucket, history.branch(bucket), true))) {
             size++;
             catalogue.put(request.source(), "tagged", size);
             catalogue.put(request.source(), "written", size);
@@ -136,7 +136,7 @@ class HistoryInterleavingIT {
         catalogue.delete(bucket, "recent");
         catalogue.delete(bucket, "recent", recent);
 
-        history.run(BucketChangeRequest.undelete(bucket, after, "", false));
+        history.run(RestoreOrMergeRequest.undelete(bucket, after, "", false));
 
         assertThat(history.sizes(bucket)).isEqualTo(Map.of("recent", 2L));
     }
@@ -145,7 +145,7 @@ class HistoryInterleavingIT {
     void aScheduleContinuesAfterTheClockWasAhead() {
         BucketId bucket = history.bucket(Versioning.OFF);
         history.snapshots.setSchedules(
-                bucket, List.of(new BucketSnapshots.Schedule(Duration.ofHours(1), Duration.ofDays(1), true)));
+                bucket, List.of(new BucketSnapshotStore.Schedule(Duration.ofHours(1), Duration.ofDays(1), true)));
         catalogue.jdbc.sql("update snapshot_schedule set due = due + '1 year'").update();
 
         history.snapshots.followSchedules();

@@ -228,21 +228,21 @@ class HistoryModelIT {
         String prefix = any(List.of("", "", "a", "a/", "b"));
         boolean singleKey = !prefix.isEmpty() && random.nextInt(4) == 0;
         Predicate<String> selected = key -> singleKey ? key.equals(prefix) : key.startsWith(prefix);
-        BucketChangeRequest request = BucketChangeRequest.restore(bucket.id, source.getKey(), prefix, singleKey);
+        RestoreOrMergeRequest request = RestoreOrMergeRequest.restore(bucket.id, source.getKey(), prefix, singleKey);
         start(bucket, request, selected, bucket.state(), source.getValue(), null);
     }
 
     private void startMerge(ModelBucket branch) {
         ModelBucket target = branch.base;
         if (target != null) {
-            BucketChangeRequest request = BucketChangeRequest.merge(target.id, branch.id, random.nextBoolean());
+            RestoreOrMergeRequest request = RestoreOrMergeRequest.merge(target.id, branch.id, random.nextBoolean());
             start(target, request, _ -> true, branch.mergeBase, branch.state(), branch);
         }
     }
 
     private void start(
             ModelBucket target,
-            BucketChangeRequest request,
+            RestoreOrMergeRequest request,
             Predicate<String> selected,
             Map<String, Content> base,
             Map<String, Content> source,
@@ -277,11 +277,11 @@ class HistoryModelIT {
                 .filter(key -> differ(before, change.atStart(), key))
                 .toList();
         history.changes.advance(change.id(), 1 + random.nextInt(4), Duration.ofMillis(random.nextInt(2)));
-        BucketChange actual = history.state(bucket.id, change.id());
+        RestoreOrMergeJob actual = history.state(bucket.id, change.id());
         if (!bucket.published) {
             change.differed().addAll(written);
         }
-        if (actual.state() == BucketChange.State.CONFLICT) {
+        if (actual.state() == RestoreOrMergeJob.State.CONFLICT) {
             assertThat(change.conflict() || !change.differed().isEmpty())
                     .as("a reason for the conflict")
                     .isTrue();

@@ -92,7 +92,7 @@ class HistoryRecoveryIT {
                 changes.forEach(ObservedChange::awaitRead);
                 Eventually.holds("the pool has no broken connection", () -> holdsInvariants(history));
                 for (ObservedChange change : changes) {
-                    assertThat(change.state().state()).isEqualTo(BucketChange.State.APPLYING);
+                    assertThat(change.state().state()).isEqualTo(RestoreOrMergeJob.State.APPLYING);
                 }
                 Eventually.holds("the background has ended both changes", () -> !history.changes.continueRunning());
                 changes.forEach(ObservedChange::awaitRead);
@@ -123,7 +123,7 @@ class HistoryRecoveryIT {
         fill(history, bucket, 1);
         BucketId past = history.now(bucket);
         fill(history, bucket, 2);
-        return new ObservedChange(history, BucketChangeRequest.restore(bucket, past, "", false));
+        return new ObservedChange(history, RestoreOrMergeRequest.restore(bucket, past, "", false));
     }
 
     private static ObservedChange merge(HistoryFixture history) {
@@ -131,7 +131,7 @@ class HistoryRecoveryIT {
         fill(history, bucket, 1);
         BucketId branch = history.branch(bucket);
         fill(history, branch, 2);
-        return new ObservedChange(history, BucketChangeRequest.merge(bucket, branch, false));
+        return new ObservedChange(history, RestoreOrMergeRequest.merge(bucket, branch, false));
     }
 
     /** Each generation lacks another third of the keys, so a change adds, replaces and deletes objects. */
@@ -164,7 +164,7 @@ class HistoryRecoveryIT {
         private Future<?> reader = CompletableFuture.completedFuture(true);
         private Future<?> interruptedStep = CompletableFuture.completedFuture(true);
 
-        ObservedChange(HistoryFixture history, BucketChangeRequest request) {
+        ObservedChange(HistoryFixture history, RestoreOrMergeRequest request) {
             this.history = history;
             this.bucket = request.target();
             this.before = history.sizes(bucket);
@@ -172,7 +172,7 @@ class HistoryRecoveryIT {
             this.id = history.changes.start(request, null);
         }
 
-        BucketChange state() {
+        RestoreOrMergeJob state() {
             return history.state(bucket, id);
         }
 
@@ -233,8 +233,8 @@ class HistoryRecoveryIT {
                     .withThrowableThat()
                     .withCauseInstanceOf(DataAccessException.class);
             assertThat(seen).containsExactly(before, after);
-            BucketChange done = state();
-            assertThat(done.state()).isEqualTo(BucketChange.State.DONE);
+            RestoreOrMergeJob done = state();
+            assertThat(done.state()).isEqualTo(RestoreOrMergeJob.State.DONE);
             assertThat(List.of(done.added(), done.replaced(), done.deleted())).containsOnly(KEYS / 3L);
             PointInTime undo = PointInTime.Time.justBefore(Objects.requireNonNull(done.published()));
             assertThat(history.sizes(bucket.at(undo))).isEqualTo(before);

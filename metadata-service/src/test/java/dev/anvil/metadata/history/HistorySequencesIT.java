@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.OriginalVersion;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
@@ -65,7 +65,7 @@ class HistorySequencesIT {
         merge(site, branch);
         catalogue.delete(site, "withdrawn");
         List.of("index", "second").forEach(key -> catalogue.put(branch, key, 2));
-        BucketChange last = merge(site, branch);
+        RestoreOrMergeJob last = merge(site, branch);
         for (int i = 0; i < undos; i++) {
             last = undo(site, last);
         }
@@ -128,7 +128,7 @@ class HistorySequencesIT {
         catalogue.delete(bucket, "key");
         catalogue.delete(bucket, "key");
 
-        history.run(BucketChangeRequest.undelete(bucket, null, "", false));
+        history.run(RestoreOrMergeRequest.undelete(bucket, null, "", false));
 
         assertThat(history.sizes(bucket)).isEqualTo(Map.of("key", 2L));
     }
@@ -150,13 +150,13 @@ class HistorySequencesIT {
                 RegionalCatalogue.versionId(),
                 new UncommittedContent(1, lost.etag(), List.of(), replica),
                 ObjectAttributes.NONE,
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 null,
-                new OriginalVersion(lost.version(), lost.modified(), false, blobOf(bucket))));
+                new ReplicaSourceVersion(lost.version(), lost.modified(), false, blobOf(bucket))));
 
         merge(bucket, branch);
         BlobId merged = blobOf(bucket);
-        history.run(BucketChangeRequest.restore(bucket, snapshot, "", false));
+        history.run(RestoreOrMergeRequest.restore(bucket, snapshot, "", false));
 
         assertThat(List.of(merged, blobOf(snapshot), blobOf(bucket))).containsOnly(replica.blob());
         assertThat(catalogue.get(snapshot, "key").attributes().tags()).isEmpty();
@@ -166,14 +166,14 @@ class HistorySequencesIT {
         return catalogue.get(bucket, "key").blobs().findFirst().orElseThrow();
     }
 
-    private BucketChange merge(BucketId bucket, BucketId branch) {
-        BucketChange change = history.run(BucketChangeRequest.merge(bucket, branch, false));
-        assertThat(change.state()).isEqualTo(BucketChange.State.DONE);
+    private RestoreOrMergeJob merge(BucketId bucket, BucketId branch) {
+        RestoreOrMergeJob change = history.run(RestoreOrMergeRequest.merge(bucket, branch, false));
+        assertThat(change.state()).isEqualTo(RestoreOrMergeJob.State.DONE);
         return change;
     }
 
-    private BucketChange undo(BucketId bucket, BucketChange change) {
+    private RestoreOrMergeJob undo(BucketId bucket, RestoreOrMergeJob change) {
         BucketId before = bucket.at(PointInTime.Time.justBefore(Objects.requireNonNull(change.published())));
-        return history.run(BucketChangeRequest.restore(bucket, before, "", false));
+        return history.run(RestoreOrMergeRequest.restore(bucket, before, "", false));
     }
 }

@@ -3,7 +3,7 @@ package dev.anvil.metadata.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.DeletionRequest;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.catalogue.listing.ObjectSummary;
@@ -152,13 +152,13 @@ class HistorySpeedIT {
             catalogue.deletions.deleteAll(
                     bucket,
                     IntStream.range(first, first + 1_000)
-                            .mapToObj(i -> new DeletionRequest(new ObjectKey(key(i)), null, Preconditions.NONE))
+                            .mapToObj(i -> new DeletionRequest(new ObjectKey(key(i)), null, WritePreconditions.NONE))
                             .toList());
         }
         catalogue.usage.aggregate();
 
-        BucketChange restore =
-                observe(BucketChangeRequest.restore(bucket, snapshot, "", false), State.DELETED, State.FILLED);
+        RestoreOrMergeJob restore =
+                observe(RestoreOrMergeRequest.restore(bucket, snapshot, "", false), State.DELETED, State.FILLED);
 
         assertThat(restore.added()).isEqualTo(CHANGED);
     }
@@ -169,19 +169,21 @@ class HistorySpeedIT {
         insert(CHANGE_BRANCH, branch, 0, CHANGED, 1);
         catalogue.usage.aggregate();
 
-        BucketChange merge = observe(BucketChangeRequest.merge(bucket, branch, false), State.FILLED, State.MERGED);
+        RestoreOrMergeJob merge =
+                observe(RestoreOrMergeRequest.merge(bucket, branch, false), State.FILLED, State.MERGED);
 
         assertThat(List.of(merge.added(), merge.replaced(), merge.deleted()))
                 .containsExactly(CHANGED / 10L, CHANGED * 8L / 10, CHANGED / 10L);
     }
 
     /** Runs a change while a client writes, and reads the first, the last and any other of the folders that change. */
-    private BucketChange observe(BucketChangeRequest request, State before, State after) throws Exception {
+    private RestoreOrMergeJob observe(RestoreOrMergeRequest request, State before, State after) throws Exception {
         int folders = CHANGED / KEYS_PER_FOLDER;
         Random random = new Random(1);
         UUID id = history.changes.start(request, null);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<BucketChange> change = threads.submit(() -> history.changes.await(bucket, id, Duration.ofHours(1)));
+            Future<RestoreOrMergeJob> change =
+                    threads.submit(() -> history.changes.await(bucket, id, Duration.ofHours(1)));
             long longest = 0;
             int puts = 0;
             boolean visible = false;
@@ -198,7 +200,7 @@ class HistorySpeedIT {
                 }
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
-            BucketChange done = change.get();
+            RestoreOrMergeJob done = change.get();
             System.out.printf(
                     "%s of %,d among %,d objects: visible after %d s, stored after %d s; longest of %,d puts %d ms%n",
                     request.kind(),

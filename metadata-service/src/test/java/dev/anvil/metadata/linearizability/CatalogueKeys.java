@@ -3,8 +3,8 @@ package dev.anvil.metadata.linearizability;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.listing.ListQuery;
@@ -64,7 +64,7 @@ final class CatalogueKeys implements Keys {
                 new UncommittedContent(
                         size, new ETag(value), List.of(), size == 0 ? null : RegionalCatalogue.blob(size)),
                 ObjectAttributes.NONE,
-                new Preconditions(ifMatch, ifNoneMatch, null, null, null),
+                new WritePreconditions(ifMatch, ifNoneMatch, null, null, null),
                 null,
                 null);
         return () -> ask(() -> catalogue.commits.commit(commit).etag().value());
@@ -90,7 +90,7 @@ final class CatalogueKeys implements Keys {
                 RegionalCatalogue.versionId(),
                 null,
                 null,
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 null);
         return () -> ask(() -> catalogue.commits.copy(copy).etag().value());
     }
@@ -114,7 +114,7 @@ final class CatalogueKeys implements Keys {
                 ref,
                 RegionalCatalogue.versionId(),
                 List.of(new CompletedPart(number, new ETag(part), List.of())),
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 List.of(),
                 OptionalLong.empty(),
                 null,

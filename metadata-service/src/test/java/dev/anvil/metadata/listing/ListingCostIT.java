@@ -101,7 +101,7 @@ class ListingCostIT {
         while (more) {
             long before = read();
             ObjectPage page = CATALOGUE.listings.objects(new ListQuery(bucket, "", "/", after, PAGE));
-            assertThat(read() - before).isLessThan(ObjectListings.MAX_SKIPPED_MARKERS + 1_000);
+            assertThat(read() - before).isLessThan(ObjectLister.MAX_SKIPPED_MARKERS + 1_000);
             entries.addAll(page.entries());
             after = page.nextAfter();
             more = page.more();

@@ -3,11 +3,11 @@ package dev.anvil.metadata.listing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.listing.CommonPrefix;
 import dev.anvil.catalogue.listing.ListEntry;
@@ -164,7 +164,8 @@ class ListingIT {
         List<List<StoredChecksum>> kinds =
                 List.of(List.of(), List.of(whole), List.of(composite), List.of(whole, composite));
         for (int i = 0; i < kinds.size(); i++) {
-            Map<ObjectHeader, String> headers = i == 1 ? Map.of(ObjectHeader.STORAGE_CLASS, "GLACIER") : Map.of();
+            Map<StoredHttpHeader, String> headers =
+                    i == 1 ? Map.of(StoredHttpHeader.STORAGE_CLASS, "GLACIER") : Map.of();
             CATALOGUE.commits.commit(new ObjectCommit(
                     bucket,
                     new ObjectKey("\u0001\u00e4/" + i),
@@ -172,7 +173,7 @@ class ListingIT {
                     new UncommittedContent(
                             i + 1, RegionalCatalogue.etag(i), kinds.get(i), RegionalCatalogue.blob(i + 1)),
                     ObjectAttributes.of(headers, Map.of(), List.of()),
-                    Preconditions.NONE,
+                    WritePreconditions.NONE,
                     null,
                     null));
         }

@@ -11,11 +11,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.listing.CommonPrefix;
@@ -33,7 +33,7 @@ import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.BlobReferenceFinder;
-import dev.anvil.metadata.object.ObjectPartListings;
+import dev.anvil.metadata.object.ObjectPartLister;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
@@ -62,7 +62,7 @@ class MultipartIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long LARGE = CompletedPartsValidator.MIN_BYTES;
     private static final ObjectAttributes ATTRIBUTES = ObjectAttributes.of(
-            Map.of(ObjectHeader.CONTENT_TYPE, "video/mp4"), Map.of("a", "b"), List.of(new Tag("t", "v")));
+            Map.of(StoredHttpHeader.CONTENT_TYPE, "video/mp4"), Map.of("a", "b"), List.of(new Tag("t", "v")));
 
     private final BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
     private final UploadRef upload = begin("k");
@@ -105,7 +105,7 @@ class MultipartIT {
 
     @Test
     void completedObjectListsItsParts() {
-        ObjectPartListings parts = new ObjectPartListings(CATALOGUE.database);
+        ObjectPartLister parts = new ObjectPartLister(CATALOGUE.database);
         part(2, LARGE);
         part(5, 6);
         assertThat(parts.list(bucket, new ObjectKey("k"), null, 0, 1_000).parts())
@@ -199,7 +199,7 @@ class MultipartIT {
                         upload,
                         versionId(),
                         List.of(new CompletedPart(2, etag("other"), List.of())),
-                        Preconditions.NONE,
+                        WritePreconditions.NONE,
                         List.of(),
                         OptionalLong.empty(),
                         null,
@@ -228,7 +228,7 @@ class MultipartIT {
                 upload,
                 versionId(),
                 List.of(new CompletedPart(1, etag(1), List.of())),
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 List.of(),
                 OptionalLong.of(size),
                 null,
@@ -465,10 +465,10 @@ class MultipartIT {
     }
 
     private CommittedVersion complete(int... numbers) {
-        return complete(Preconditions.NONE, numbers);
+        return complete(WritePreconditions.NONE, numbers);
     }
 
-    private CommittedVersion complete(Preconditions preconditions, int... numbers) {
+    private CommittedVersion complete(WritePreconditions preconditions, int... numbers) {
         List<CompletedPart> parts = new ArrayList<>();
         for (int number : numbers) {
             parts.add(new CompletedPart(number, etag(number), List.of()));
@@ -483,7 +483,7 @@ class MultipartIT {
                 versionId(),
                 List.of(new CompletedPart(
                         1, etag(1), part.stream().map(StoredChecksum::checksum).toList())),
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 whole,
                 OptionalLong.empty(),
                 null,

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.listing.ListQuery;
@@ -20,7 +20,7 @@ import dev.anvil.catalogue.multipart.UploadCompletion;
 import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
-import dev.anvil.metadata.object.ObjectLookups.LookupRequest;
+import dev.anvil.metadata.object.ObjectVersionFinder.LookupRequest;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ETag;
@@ -74,9 +74,9 @@ class ConcurrencyIT {
     void exactlyOneConditionalWriteSucceeds() throws Exception {
         try (RegionalCatalogue catalogue = new RegionalCatalogue()) {
             BucketId bucket = catalogue.bucket(Versioning.ENABLED);
-            Preconditions onTop = RegionalCatalogue.ifNoneMatch("*");
+            WritePreconditions onTop = RegionalCatalogue.ifNoneMatch("*");
             for (int round = 0; round < 30; round++) {
-                Preconditions condition = onTop;
+                WritePreconditions condition = onTop;
                 List<Callable<List<ETag>>> writers = new ArrayList<>();
                 for (int writer = 0; writer < CLIENTS; writer++) {
                     writers.add(() -> won(catalogue, commit(bucket, "contended", 10, condition)));
@@ -131,8 +131,8 @@ class ConcurrencyIT {
     }
 
     private static List<String> answers(RegionalCatalogue catalogue, LookupRequest... batch) {
-        List<ObjectLookups.Answer> answers = catalogue.lookups.findCurrent(List.of(batch));
-        assertThat(answers).allMatch(ObjectLookups.Answer::valid);
+        List<ObjectVersionFinder.Answer> answers = catalogue.lookups.findCurrent(List.of(batch));
+        assertThat(answers).allMatch(ObjectVersionFinder.Answer::valid);
         return answers.stream()
                 .map(answer -> answer.version() instanceof ObjectVersion object
                         ? object.size() + " bytes, " + object.parts().size() + " blobs"
@@ -242,7 +242,7 @@ class ConcurrencyIT {
         }
 
         private void overwriteIfUnchanged(BucketId bucket, String key) {
-            Preconditions unchanged = catalogue.find(bucket, key) instanceof ObjectVersion seen
+            WritePreconditions unchanged = catalogue.find(bucket, key) instanceof ObjectVersion seen
                     ? RegionalCatalogue.ifMatch(seen.etag().value())
                     : RegionalCatalogue.ifNoneMatch("*");
             catalogue.commits.commit(commit(bucket, key, 60, unchanged));
@@ -283,7 +283,7 @@ class ConcurrencyIT {
                         ref,
                         RegionalCatalogue.versionId(),
                         parts,
-                        Preconditions.NONE,
+                        WritePreconditions.NONE,
                         List.of(),
                         OptionalLong.empty(),
                         null,

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
-import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.catalogue.multipart.NewUpload;
@@ -40,7 +40,7 @@ final class ObjectRetentionAndHoldsIT {
         CATALOGUE.close();
     }
 
-    private VersionId put(VersionProtection guards) {
+    private VersionId put(ObjectLockAndEncryption guards) {
         ObjectCommit plain = commit(bucket, "k", 1);
         return CATALOGUE
                 .commits
@@ -57,11 +57,11 @@ final class ObjectRetentionAndHoldsIT {
     }
 
     private VersionId retained(RetentionMode mode) {
-        return put(new VersionProtection(new Retention(mode, later), null, null));
+        return put(new ObjectLockAndEncryption(new Retention(mode, later), null, null));
     }
 
     private void delete(VersionId version, boolean bypass) {
-        DeletionRequest deletion = new DeletionRequest(KEY, version, Preconditions.NONE);
+        DeletionRequest deletion = new DeletionRequest(KEY, version, WritePreconditions.NONE);
         CATALOGUE.deletions.delete(bucket, bypass ? deletion.bypassingGovernance() : deletion);
     }
 
@@ -78,10 +78,10 @@ final class ObjectRetentionAndHoldsIT {
 
     @Test
     void returnsRetentionAndLegalHold() {
-        VersionProtection guards = new VersionProtection(
+        ObjectLockAndEncryption guards = new ObjectLockAndEncryption(
                 new Retention(RetentionMode.COMPLIANCE, later), true, new Encryption.ServiceKey("id", "key"));
         VersionId version = put(guards);
-        VersionProtection found =
+        ObjectLockAndEncryption found =
                 CATALOGUE.get(bucket, "k", version).attributes().protection();
         assertThat(found.retention()).isEqualTo(guards.retention());
         assertThat(found.legalHold()).isTrue();
@@ -120,7 +120,7 @@ final class ObjectRetentionAndHoldsIT {
 
     @Test
     void legalHoldLastsUntilItIsRemoved() {
-        VersionId version = put(VersionProtection.NONE);
+        VersionId version = put(ObjectLockAndEncryption.NONE);
         CATALOGUE.updates.putLock(bucket, KEY, null, new ObjectLockChange.LegalHoldChange(true));
         assertLocked(() -> delete(version, true));
         CATALOGUE.updates.putLock(bucket, KEY, version, new ObjectLockChange.LegalHoldChange(false));
@@ -129,7 +129,7 @@ final class ObjectRetentionAndHoldsIT {
 
     @Test
     void retentionExpires() {
-        VersionId version = put(new VersionProtection(
+        VersionId version = put(new ObjectLockAndEncryption(
                 new Retention(RetentionMode.COMPLIANCE, Instant.now().minusSeconds(1)), null, null));
         delete(version, false);
     }
@@ -145,7 +145,7 @@ final class ObjectRetentionAndHoldsIT {
 
     @Test
     void uploadPassesItsLockToTheVersion() {
-        VersionProtection guards = new VersionProtection(
+        ObjectLockAndEncryption guards = new ObjectLockAndEncryption(
                 new Retention(RetentionMode.GOVERNANCE, later), null, new Encryption.CustomerKey("salt", "check"));
         Upload upload = CATALOGUE.uploads.create(
                 new NewUpload(bucket, KEY, ObjectAttributes.NONE.with(guards), null, false, null, null));

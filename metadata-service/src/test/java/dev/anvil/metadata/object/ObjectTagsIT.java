@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class ObjectTagsIT {
     private static final RegionalCatalogue CATALOGUE = new RegionalCatalogue();
-    private static final ObjectUpdates UPDATES = new ObjectUpdates(CATALOGUE.database);
+    private static final ObjectTagAclAndLockUpdater UPDATES = new ObjectTagAclAndLockUpdater(CATALOGUE.database);
     private static final ObjectKey KEY = new ObjectKey("key");
 
     @AfterEach

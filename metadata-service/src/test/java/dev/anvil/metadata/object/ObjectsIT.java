@@ -16,12 +16,12 @@ import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.PartLayout;
-import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
@@ -68,15 +68,15 @@ class ObjectsIT {
         BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
         ObjectAttributes attributes = ObjectAttributes.of(
                 Map.of(
-                        ObjectHeader.CONTENT_TYPE,
+                        StoredHttpHeader.CONTENT_TYPE,
                         "text/plain",
-                        ObjectHeader.CACHE_CONTROL,
+                        StoredHttpHeader.CACHE_CONTROL,
                         "no-cache",
-                        ObjectHeader.CONTENT_ENCODING,
+                        StoredHttpHeader.CONTENT_ENCODING,
                         "gzip",
-                        ObjectHeader.CONTENT_LANGUAGE,
+                        StoredHttpHeader.CONTENT_LANGUAGE,
                         "de",
-                        ObjectHeader.STORAGE_CLASS,
+                        StoredHttpHeader.STORAGE_CLASS,
                         "REDUCED"),
                 Map.of("colour", "grün", "a", "\"b\""),
                 List.of(new Tag("k", "v")));
@@ -89,7 +89,7 @@ class ObjectsIT {
                 versionId(),
                 new UncommittedContent(1234, etag("x"), List.of(checksum), blob),
                 attributes,
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 AppId.create(),
                 null);
 
@@ -268,8 +268,8 @@ class ObjectsIT {
                 "PRECONDITION_FAILED",
                 () -> putIf(bucket, RegionalCatalogue.ifMatch(first.etag().value())));
         Instant before = second.modified().minusSeconds(60);
-        refused("PRECONDITION_FAILED", () -> putIf(bucket, new Preconditions(null, null, null, before, null)));
-        putIf(bucket, new Preconditions(null, null, null, second.modified(), null));
+        refused("PRECONDITION_FAILED", () -> putIf(bucket, new WritePreconditions(null, null, null, before, null)));
+        putIf(bucket, new WritePreconditions(null, null, null, second.modified(), null));
         CATALOGUE.delete(bucket, "k");
         refused(
                 "NO_SUCH_KEY",
@@ -283,9 +283,9 @@ class ObjectsIT {
         CommittedVersion object = CATALOGUE.put(bucket, "k", 7);
         Instant before = object.modified().minusSeconds(60);
         refused("PRECONDITION_FAILED", () -> deleteIf(bucket, RegionalCatalogue.ifMatch("other")));
-        refused("PRECONDITION_FAILED", () -> deleteIf(bucket, new Preconditions(null, null, null, before, null)));
-        refused("PRECONDITION_FAILED", () -> deleteIf(bucket, new Preconditions(null, null, null, null, 8L)));
-        assertThat(deleteIf(bucket, new Preconditions(object.etag().value(), null, null, object.modified(), 7L))
+        refused("PRECONDITION_FAILED", () -> deleteIf(bucket, new WritePreconditions(null, null, null, before, null)));
+        refused("PRECONDITION_FAILED", () -> deleteIf(bucket, new WritePreconditions(null, null, null, null, 8L)));
+        assertThat(deleteIf(bucket, new WritePreconditions(object.etag().value(), null, null, object.modified(), 7L))
                         .existed())
                 .isTrue();
         assertThat(deleteIf(bucket, RegionalCatalogue.ifMatch("other")).existed())
@@ -300,7 +300,7 @@ class ObjectsIT {
         Instant before = object.modified().minusSeconds(60);
         refused(
                 "PRECONDITION_FAILED",
-                () -> deleteIf(bucket, new Preconditions(object.etag().value(), null, null, before, null)));
+                () -> deleteIf(bucket, new WritePreconditions(object.etag().value(), null, null, before, null)));
         assertThat(CATALOGUE.get(bucket, "k").size()).isEqualTo(7);
     }
 
@@ -326,7 +326,7 @@ class ObjectsIT {
                 new DeletionRequest(
                         new ObjectKey("k"),
                         VersionId.NULL,
-                        new Preconditions(null, null, null, unmodifiedSince, null)));
+                        new WritePreconditions(null, null, null, unmodifiedSince, null)));
     }
 
     @Test
@@ -373,20 +373,20 @@ class ObjectsIT {
         BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
         ObjectCommit commit = commit(bucket, "k", 9);
         CATALOGUE.commits.commit(commit);
-        ObjectAttributes attributes =
-                ObjectAttributes.of(Map.of(ObjectHeader.CONTENT_TYPE, "text/html"), Map.of("new", "yes"), List.of());
+        ObjectAttributes attributes = ObjectAttributes.of(
+                Map.of(StoredHttpHeader.CONTENT_TYPE, "text/html"), Map.of("new", "yes"), List.of());
         ObjectCopyCommit copy = copy(bucket, "k", bucket, "k");
         CATALOGUE.commits.copy(new ObjectCopyCommit(
                 copy.sourceBucket(),
                 copy.sourceKey(),
                 null,
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 bucket,
                 copy.key(),
                 copy.version(),
                 attributes,
                 List.of(),
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 null));
         assertThat(CATALOGUE.get(bucket, "k").attributes()).isEqualTo(attributes);
         assertThat(CATALOGUE.get(bucket, "k").parts())
@@ -407,10 +407,11 @@ class ObjectsIT {
         refused(
                 "PRECONDITION_FAILED",
                 () -> copyIf(
-                        bucket, new Preconditions(null, null, source.modified().plusSeconds(5), null, null)));
+                        bucket,
+                        new WritePreconditions(null, null, source.modified().plusSeconds(5), null, null)));
         copyIf(
                 bucket,
-                new Preconditions(
+                new WritePreconditions(
                         source.etag().value(), null, null, source.modified().minusSeconds(60), null));
     }
 
@@ -430,15 +431,15 @@ class ObjectsIT {
         assertThat(CATALOGUE.buckets.setVersioning(bucket, Versioning.ENABLED)).isFalse();
     }
 
-    private static CommittedVersion putIf(BucketId bucket, Preconditions preconditions) {
+    private static CommittedVersion putIf(BucketId bucket, WritePreconditions preconditions) {
         return CATALOGUE.commits.commit(commit(bucket, "k", 3, preconditions));
     }
 
-    private static DeletionSucceeded deleteIf(BucketId bucket, Preconditions preconditions) {
+    private static DeletionSucceeded deleteIf(BucketId bucket, WritePreconditions preconditions) {
         return CATALOGUE.deletions.delete(bucket, new DeletionRequest(new ObjectKey("k"), null, preconditions));
     }
 
-    private static CommittedVersion copyIf(BucketId bucket, Preconditions preconditions) {
+    private static CommittedVersion copyIf(BucketId bucket, WritePreconditions preconditions) {
         ObjectCopyCommit copy = copy(bucket, "a", bucket, "b");
         return CATALOGUE.commits.copy(new ObjectCopyCommit(
                 bucket,
@@ -450,7 +451,7 @@ class ObjectsIT {
                 copy.version(),
                 null,
                 null,
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 null));
     }
 
@@ -461,7 +462,7 @@ class ObjectsIT {
                 commit.version(),
                 commit.content().size(),
                 blob,
-                Preconditions.NONE);
+                WritePreconditions.NONE);
     }
 
     private static BlobId idOf(ObjectCommit commit) {

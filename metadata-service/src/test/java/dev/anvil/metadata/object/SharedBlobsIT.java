@@ -5,7 +5,7 @@ import static dev.anvil.metadata.RegionalCatalogue.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.DeletionRequest;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
@@ -62,8 +62,8 @@ class SharedBlobsIT {
 
     @Test
     void copiesAreDeletedWithoutDeadlocks() throws Exception {
-        forAllCopies(key ->
-                catalogue.deletions.delete(bucket, new DeletionRequest(new ObjectKey(key), null, Preconditions.NONE)));
+        forAllCopies(key -> catalogue.deletions.delete(
+                bucket, new DeletionRequest(new ObjectKey(key), null, WritePreconditions.NONE)));
     }
 
     @Test

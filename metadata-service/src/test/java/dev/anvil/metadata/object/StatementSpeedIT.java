@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionSucceeded;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.TestPostgres;
-import dev.anvil.metadata.listing.ObjectListings;
+import dev.anvil.metadata.listing.ObjectLister;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ObjectKey;
@@ -42,7 +42,7 @@ class StatementSpeedIT {
     private static final int PAGES = 5;
     private static final int PAGE = 1_000;
 
-    /** The statement of {@link ObjectLookups} for the previous schema. */
+    /** The statement of {@link ObjectVersionFinder} for the previous schema. */
     private static final String FORMER_LOOK_UP = """
             select asked.place, o.version_id, o.latest, o.delete_marker, o.size, o.etag, o.modified, o.checksums,
                 o.attributes, o.tags, o.part_count, o.extras,
@@ -124,10 +124,10 @@ class StatementSpeedIT {
         private final SingleConnectionDataSource connection;
         private final JdbcClient jdbc;
         private final boolean former;
-        private final ObjectCommits commits;
-        private final ObjectLookups lookups;
-        private final ObjectListings listings;
-        private final ObjectDeletions deletions;
+        private final ObjectVersionCommitter commits;
+        private final ObjectVersionFinder lookups;
+        private final ObjectLister listings;
+        private final ObjectVersionDeleter deletions;
         private final BucketId bucket = BucketId.create();
 
         Backend(String migrations, boolean former) throws SQLException {
@@ -150,10 +150,10 @@ class StatementSpeedIT {
             RegionalDatabase regional =
                     new RegionalDatabase(jdbc, new TransactionTemplate(new JdbcTransactionManager(connection)));
             BlobSqlParameters blobs = new BlobSqlParameters(RegionalCatalogue.RULES);
-            commits = new ObjectCommits(regional, blobs);
-            lookups = new ObjectLookups(regional);
-            listings = new ObjectListings(regional);
-            deletions = new ObjectDeletions(regional, blobs, InstantSource.system());
+            commits = new ObjectVersionCommitter(regional, blobs);
+            lookups = new ObjectVersionFinder(regional);
+            listings = new ObjectLister(regional);
+            deletions = new ObjectVersionDeleter(regional, blobs, InstantSource.system());
         }
 
         void put(String key) {
@@ -166,7 +166,7 @@ class StatementSpeedIT {
                     .toList();
             if (!former) {
                 assertThat(lookups.findCurrent(keys.stream()
-                                .map(key -> new ObjectLookups.LookupRequest(bucket, new ObjectKey(key), bytes))
+                                .map(key -> new ObjectVersionFinder.LookupRequest(bucket, new ObjectKey(key), bytes))
                                 .toList()))
                         .allMatch(answer -> answer.valid() && answer.version() != null);
                 return;
@@ -192,7 +192,7 @@ class StatementSpeedIT {
 
         void delete(int round, int first, int count) {
             List<DeletionRequest> requests = IntStream.range(first, first + count)
-                    .mapToObj(i -> new DeletionRequest(new ObjectKey(key(round, i)), null, Preconditions.NONE))
+                    .mapToObj(i -> new DeletionRequest(new ObjectKey(key(round, i)), null, WritePreconditions.NONE))
                     .toList();
             assertThat(deletions.deleteAll(bucket, requests))
                     .allMatch(result -> result instanceof DeletionSucceeded deleted && deleted.existed());

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
@@ -111,7 +111,7 @@ class WriteBatcherIT {
     @Test
     void evaluatesConditionsOfEachCommit() {
         BucketId bucket = catalogue.bucket(Versioning.OFF);
-        Preconditions absent = new Preconditions(null, "*", null, null, null);
+        WritePreconditions absent = new WritePreconditions(null, "*", null, null, null);
         List<WriteBatcher.Outcome<CommittedVersion>> outcomes = shared.executeBatch(List.of(
                 commit(bucket, "a", 10, absent),
                 commit(bucket, "a", 20, absent),

@@ -8,9 +8,9 @@ import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.OriginalVersion;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
@@ -205,11 +205,11 @@ final class VersionReplicationQueueIT {
         BucketId former = CATALOGUE.bucket(Versioning.OFF);
         CATALOGUE.put(former, "a", 10);
         assertThat(CATALOGUE.buckets.setVersioning(former, Versioning.ENABLED)).isTrue();
-        OriginalVersion older =
-                new OriginalVersion(VersionId.NULL, Instant.now().minusSeconds(60), false);
+        ReplicaSourceVersion older =
+                new ReplicaSourceVersion(VersionId.NULL, Instant.now().minusSeconds(60), false);
         assertThatThrownBy(() -> CATALOGUE.commits.commit(replica(former, "a", older)))
                 .isInstanceOf(ServiceFailure.class);
-        OriginalVersion newer = new OriginalVersion(
+        ReplicaSourceVersion newer = new ReplicaSourceVersion(
                 VersionId.NULL, Instant.now().plusSeconds(60).truncatedTo(ChronoUnit.MILLIS), false);
         CATALOGUE.commits.commit(replica(former, "a", newer));
         assertThat(CATALOGUE.get(former, "a").modified()).isEqualTo(newer.modified());
@@ -233,26 +233,27 @@ final class VersionReplicationQueueIT {
         versions.startReplication(bucket, false);
         assertThat(lease()).as("existing versions").isEmpty();
         Instant start = Instant.parse("2026-12-01T00:00:00Z");
-        List<OriginalVersion> originals = new ArrayList<>(Stream.iterate(0, i -> i + 1)
+        List<ReplicaSourceVersion> originals = new ArrayList<>(Stream.iterate(0, i -> i + 1)
                 .limit(20)
-                .map(i -> new OriginalVersion(VersionId.create(start.plusMillis(i)), start.plusMillis(i), false))
+                .map(i -> new ReplicaSourceVersion(VersionId.create(start.plusMillis(i)), start.plusMillis(i), false))
                 .toList());
-        List<OriginalVersion> arrivals = new ArrayList<>(originals);
+        List<ReplicaSourceVersion> arrivals = new ArrayList<>(originals);
         long seed = System.nanoTime();
         Collections.shuffle(arrivals, new Random(seed));
-        for (OriginalVersion original : arrivals) {
+        for (ReplicaSourceVersion original : arrivals) {
             if (originals.indexOf(original) % 5 == 3) {
                 CATALOGUE.deletions.delete(
-                        bucket, new DeletionRequest(new ObjectKey("a"), null, Preconditions.NONE, false, original));
+                        bucket,
+                        new DeletionRequest(new ObjectKey("a"), null, WritePreconditions.NONE, false, original));
             } else {
                 CATALOGUE.commits.commit(replica("a", original));
             }
         }
-        List<OriginalVersion> stored = CATALOGUE
+        List<ReplicaSourceVersion> stored = CATALOGUE
                 .jdbc
                 .sql("select version_id, modified from object_version where bucket_id = ? order by ordinal")
                 .param(bucket.value())
-                .query((row, _) -> new OriginalVersion(
+                .query((row, _) -> new ReplicaSourceVersion(
                         VersionUuidConverter.ofUuid(row.getObject("version_id", UUID.class)),
                         row.getObject("modified", OffsetDateTime.class).toInstant(),
                         false))
@@ -266,12 +267,12 @@ final class VersionReplicationQueueIT {
         BucketId former = CATALOGUE.bucket(Versioning.OFF);
         CATALOGUE.put(former, "a", 10);
         assertThat(CATALOGUE.buckets.setVersioning(former, Versioning.ENABLED)).isTrue();
-        OriginalVersion older =
-                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
+        ReplicaSourceVersion older = new ReplicaSourceVersion(
+                RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
         CATALOGUE.commits.commit(replica(former, "a", older));
         assertThat(CATALOGUE.get(former, "a").version()).isEqualTo(VersionId.NULL);
-        OriginalVersion newer =
-                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().plusSeconds(60), false);
+        ReplicaSourceVersion newer = new ReplicaSourceVersion(
+                RegionalCatalogue.versionId(), Instant.now().plusSeconds(60), false);
         CATALOGUE.commits.commit(replica(former, "a", newer));
         assertThat(CATALOGUE.get(former, "a").version()).isEqualTo(newer.id());
         VersionId newest = CATALOGUE.put(former, "a", 10).version();
@@ -288,8 +289,8 @@ final class VersionReplicationQueueIT {
         CATALOGUE.put(former, "a", 10);
         assertThat(CATALOGUE.buckets.setVersioning(former, Versioning.ENABLED)).isTrue();
         VersionId newest = CATALOGUE.put(former, "a", 10).version();
-        OriginalVersion older =
-                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
+        ReplicaSourceVersion older = new ReplicaSourceVersion(
+                RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
         CATALOGUE.commits.commit(replica(former, "a", older));
         for (VersionId version : List.of(newest, VersionId.NULL, older.id())) {
             assertThat(CATALOGUE.get(former, "a").version()).isEqualTo(version);
@@ -354,20 +355,20 @@ final class VersionReplicationQueueIT {
 
     @Test
     void storedReplicaIsRefused() {
-        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now(), false);
+        ReplicaSourceVersion original = new ReplicaSourceVersion(RegionalCatalogue.versionId(), Instant.now(), false);
         CATALOGUE.commits.commit(replica("a", original));
         assertRefused("CONFLICT", replica("a", original));
-        assertRefused("CONFLICT", replica("a", new OriginalVersion(original.id(), original.modified(), true)));
+        assertRefused("CONFLICT", replica("a", new ReplicaSourceVersion(original.id(), original.modified(), true)));
         assertThat(CATALOGUE.get(bucket, "a").version()).isEqualTo(original.id());
     }
 
     @Test
     void deletedVersionDoesNotReturn() {
-        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now(), false);
+        ReplicaSourceVersion original = new ReplicaSourceVersion(RegionalCatalogue.versionId(), Instant.now(), false);
         CATALOGUE.commits.commit(replica("a", original));
         CATALOGUE.delete(bucket, "a", original.id());
         assertRefused("PRECONDITION_FAILED", replica("a", original));
-        OriginalVersion restored = new OriginalVersion(original.id(), original.modified(), true);
+        ReplicaSourceVersion restored = new ReplicaSourceVersion(original.id(), original.modified(), true);
         CATALOGUE.commits.commit(replica("a", restored));
         assertThat(CATALOGUE.get(bucket, "a").version()).isEqualTo(original.id());
     }
@@ -375,18 +376,19 @@ final class VersionReplicationQueueIT {
     @Test
     void heldNullVersionIsNotReplaced() {
         Instant written = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        CATALOGUE.commits.commit(replica("a", new OriginalVersion(VersionId.NULL, written, false)));
+        CATALOGUE.commits.commit(replica("a", new ReplicaSourceVersion(VersionId.NULL, written, false)));
         CATALOGUE.updates.putLock(
                 bucket, new ObjectKey("a"), VersionId.NULL, new ObjectLockChange.LegalHoldChange(true));
-        assertRefused("OBJECT_LOCKED", replica("a", new OriginalVersion(VersionId.NULL, written.plusMillis(1), false)));
+        assertRefused(
+                "OBJECT_LOCKED", replica("a", new ReplicaSourceVersion(VersionId.NULL, written.plusMillis(1), false)));
     }
 
     @Test
     void versionThatWasDeletedOnAConditionDoesNotReturn() {
-        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now(), false);
+        ReplicaSourceVersion original = new ReplicaSourceVersion(RegionalCatalogue.versionId(), Instant.now(), false);
         String tag = CATALOGUE.commits.commit(replica("a", original)).etag().value();
-        Preconditions unchanged =
-                new Preconditions(tag, null, null, Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS), null);
+        WritePreconditions unchanged = new WritePreconditions(
+                tag, null, null, Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS), null);
         CATALOGUE.deletions.delete(bucket, new DeletionRequest(new ObjectKey("a"), original.id(), unchanged));
         assertRefused("PRECONDITION_FAILED", replica("a", original));
     }
@@ -394,42 +396,43 @@ final class VersionReplicationQueueIT {
     @Test
     void versionThatWasDeletedBeforeItArrivedIsRefused() {
         versions.startReplication(bucket, false);
-        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now(), false);
+        ReplicaSourceVersion original = new ReplicaSourceVersion(RegionalCatalogue.versionId(), Instant.now(), false);
         CATALOGUE.delete(bucket, "a", original.id());
         assertRefused("PRECONDITION_FAILED", replica("a", original));
         CATALOGUE.delete(bucket, "a", VersionId.NULL);
         assertRefused(
-                "PRECONDITION_FAILED", replica("a", new OriginalVersion(VersionId.NULL, original.modified(), false)));
-        CATALOGUE.commits.commit(replica("b", new OriginalVersion(VersionId.NULL, original.modified(), false)));
+                "PRECONDITION_FAILED",
+                replica("a", new ReplicaSourceVersion(VersionId.NULL, original.modified(), false)));
+        CATALOGUE.commits.commit(replica("b", new ReplicaSourceVersion(VersionId.NULL, original.modified(), false)));
     }
 
     @Test
     void deletedMarkerReturnsOnlyIfItIsRestored() {
         put("a");
-        OriginalVersion original =
-                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().plusSeconds(1), false);
+        ReplicaSourceVersion original = new ReplicaSourceVersion(
+                RegionalCatalogue.versionId(), Instant.now().plusSeconds(1), false);
         deleteAsReplica(original);
         CATALOGUE.delete(bucket, "a", original.id());
         assertThatThrownBy(() -> deleteAsReplica(original)).isInstanceOf(ServiceFailure.class);
         assertThat(CATALOGUE.find(bucket, "a")).isInstanceOf(ObjectVersion.class);
-        deleteAsReplica(new OriginalVersion(original.id(), original.modified(), true));
+        deleteAsReplica(new ReplicaSourceVersion(original.id(), original.modified(), true));
         assertThat(CATALOGUE.find(bucket, "a")).isInstanceOf(DeleteMarker.class);
     }
 
-    private void deleteAsReplica(OriginalVersion original) {
+    private void deleteAsReplica(ReplicaSourceVersion original) {
         CATALOGUE.deletions.delete(
-                bucket, new DeletionRequest(new ObjectKey("a"), null, Preconditions.NONE, false, original));
+                bucket, new DeletionRequest(new ObjectKey("a"), null, WritePreconditions.NONE, false, original));
     }
 
     @Test
     void deletedNullVersionIsReplacedOnlyByANewerOne() {
         Instant written = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        OriginalVersion original = new OriginalVersion(VersionId.NULL, written, false);
+        ReplicaSourceVersion original = new ReplicaSourceVersion(VersionId.NULL, written, false);
         CATALOGUE.commits.commit(replica("a", original));
         CATALOGUE.delete(bucket, "a", VersionId.NULL);
         assertRefused("PRECONDITION_FAILED", replica("a", original));
         CATALOGUE.commits.commit(replica("b", original));
-        CATALOGUE.commits.commit(replica("a", new OriginalVersion(VersionId.NULL, written.plusMillis(1), false)));
+        CATALOGUE.commits.commit(replica("a", new ReplicaSourceVersion(VersionId.NULL, written.plusMillis(1), false)));
     }
 
     @Test
@@ -437,7 +440,7 @@ final class VersionReplicationQueueIT {
         CATALOGUE.delete(bucket, "a", put("a"));
         versions.startReplication(bucket, false);
         VersionId expired = put("a");
-        Preconditions ofLifecycle = new Preconditions(null, null, null, Instant.now(), null);
+        WritePreconditions ofLifecycle = new WritePreconditions(null, null, null, Instant.now(), null);
         CATALOGUE.deletions.delete(bucket, new DeletionRequest(new ObjectKey("a"), expired, ofLifecycle));
         assertThat(rememberedDeletions()).isZero();
         CATALOGUE.delete(bucket, "a", put("a"));
@@ -479,12 +482,13 @@ final class VersionReplicationQueueIT {
     @Test
     void replicaBringsLostContentBack() {
         for (VersionId id : List.of(RegionalCatalogue.versionId(), VersionId.NULL)) {
-            OriginalVersion original = new OriginalVersion(id, Instant.now().truncatedTo(ChronoUnit.MILLIS), false);
+            ReplicaSourceVersion original =
+                    new ReplicaSourceVersion(id, Instant.now().truncatedTo(ChronoUnit.MILLIS), false);
             CATALOGUE.commits.commit(replica("a", original));
             CATALOGUE.updates.putLock(bucket, new ObjectKey("a"), id, new ObjectLockChange.LegalHoldChange(true));
             ObjectVersion lost = CATALOGUE.get(bucket, "a", id);
             put("a");
-            ObjectCommit other = replica("a", new OriginalVersion(id, original.modified(), false, blobOf(lost)));
+            ObjectCommit other = replica("a", new ReplicaSourceVersion(id, original.modified(), false, blobOf(lost)));
             assertRefused("PRECONDITION_FAILED", other);
             UncommittedContent same = new UncommittedContent(
                     10, lost.etag(), List.of(), other.content().blob());
@@ -506,11 +510,11 @@ final class VersionReplicationQueueIT {
 
     @Test
     void uploadDoesNotReplaceContentThatReturnedMeanwhile() {
-        OriginalVersion original =
-                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().truncatedTo(ChronoUnit.MILLIS), false);
+        ReplicaSourceVersion original = new ReplicaSourceVersion(
+                RegionalCatalogue.versionId(), Instant.now().truncatedTo(ChronoUnit.MILLIS), false);
         complete(upload(original));
         BlobId lost = blobOf(CATALOGUE.get(bucket, "a", original.id()));
-        OriginalVersion returning = new OriginalVersion(original.id(), original.modified(), false, lost);
+        ReplicaSourceVersion returning = new ReplicaSourceVersion(original.id(), original.modified(), false, lost);
         UploadRef slow = upload(returning);
         complete(upload(returning));
         BlobId present = blobOf(CATALOGUE.get(bucket, "a", original.id()));
@@ -520,7 +524,7 @@ final class VersionReplicationQueueIT {
         CATALOGUE.uploads.abort(slow);
     }
 
-    private UploadRef upload(OriginalVersion original) {
+    private UploadRef upload(ReplicaSourceVersion original) {
         ObjectKey key = new ObjectKey("a");
         UploadId id = CATALOGUE
                 .uploads
@@ -538,7 +542,7 @@ final class VersionReplicationQueueIT {
                 upload,
                 RegionalCatalogue.versionId(),
                 List.of(new CompletedPart(1, RegionalCatalogue.etag("part"), List.of())),
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 List.of(),
                 OptionalLong.empty(),
                 null,
@@ -577,7 +581,7 @@ final class VersionReplicationQueueIT {
 
     @Test
     void replicasRequireVersioning() {
-        OriginalVersion original = new OriginalVersion(RegionalCatalogue.versionId(), Instant.now(), false);
+        ReplicaSourceVersion original = new ReplicaSourceVersion(RegionalCatalogue.versionId(), Instant.now(), false);
         assertThat(CATALOGUE.buckets.receivesReplicas(bucket)).isFalse();
         CATALOGUE.commits.commit(replica("a", original));
         assertThat(CATALOGUE.buckets.receivesReplicas(bucket)).isTrue();
@@ -586,7 +590,8 @@ final class VersionReplicationQueueIT {
             CATALOGUE.put(other, "a", 10);
             assertRefused("INVALID_BUCKET_STATE", replica(other, "a", original));
             assertThatThrownBy(() -> CATALOGUE.deletions.delete(
-                            other, new DeletionRequest(new ObjectKey("a"), null, Preconditions.NONE, false, original)))
+                            other,
+                            new DeletionRequest(new ObjectKey("a"), null, WritePreconditions.NONE, false, original)))
                     .isInstanceOfSatisfying(
                             ServiceFailure.class,
                             refused -> assertThat(refused.reason()).isEqualTo("INVALID_BUCKET_STATE"));
@@ -598,17 +603,17 @@ final class VersionReplicationQueueIT {
     void newestReplicaWithoutIdIsKeptInABucketThatNeverHadVersioning() {
         BucketId plain = CATALOGUE.bucket(Versioning.OFF);
         Instant written = Instant.now().minusSeconds(60).truncatedTo(ChronoUnit.MILLIS);
-        CATALOGUE.commits.commit(replica(plain, "a", new OriginalVersion(VersionId.NULL, written, false)));
+        CATALOGUE.commits.commit(replica(plain, "a", new ReplicaSourceVersion(VersionId.NULL, written, false)));
         assertThat(CATALOGUE.get(plain, "a").modified()).isEqualTo(written);
         assertThatThrownBy(() -> CATALOGUE.commits.commit(
-                        replica(plain, "a", new OriginalVersion(VersionId.NULL, written.minusSeconds(1), false))))
+                        replica(plain, "a", new ReplicaSourceVersion(VersionId.NULL, written.minusSeconds(1), false))))
                 .isInstanceOf(ServiceFailure.class);
         Instant later = written.plusSeconds(1);
-        CATALOGUE.commits.commit(replica(plain, "a", new OriginalVersion(VersionId.NULL, later, false)));
+        CATALOGUE.commits.commit(replica(plain, "a", new ReplicaSourceVersion(VersionId.NULL, later, false)));
         assertThat(CATALOGUE.get(plain, "a").modified()).isEqualTo(later);
         CATALOGUE.put(plain, "a", 20);
         assertThatThrownBy(() -> CATALOGUE.commits.commit(
-                        replica(plain, "a", new OriginalVersion(VersionId.NULL, later.plusSeconds(1), false))))
+                        replica(plain, "a", new ReplicaSourceVersion(VersionId.NULL, later.plusSeconds(1), false))))
                 .as("older than the object of a client")
                 .isInstanceOf(ServiceFailure.class);
         assertThat(CATALOGUE.get(plain, "a").size()).isEqualTo(20);
@@ -618,8 +623,8 @@ final class VersionReplicationQueueIT {
 
     @Test
     void copyOfAReplicaIsANewVersion() throws InterruptedException {
-        OriginalVersion original =
-                new OriginalVersion(RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
+        ReplicaSourceVersion original = new ReplicaSourceVersion(
+                RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
         versions.startReplication(bucket, false);
         assertThat(lease()).as("existing versions").isEmpty();
         CATALOGUE.commits.commit(replica("a", original));
@@ -631,11 +636,11 @@ final class VersionReplicationQueueIT {
         assertThat(lease()).extracting(UnreplicatedVersion::version).containsExactly(copy);
     }
 
-    private ObjectCommit replica(String key, OriginalVersion original) {
+    private ObjectCommit replica(String key, ReplicaSourceVersion original) {
         return replica(bucket, key, original);
     }
 
-    private static ObjectCommit replica(BucketId target, String key, OriginalVersion original) {
+    private static ObjectCommit replica(BucketId target, String key, ReplicaSourceVersion original) {
         ObjectCommit commit = RegionalCatalogue.commit(target, key, 10);
         return new ObjectCommit(
                 target,

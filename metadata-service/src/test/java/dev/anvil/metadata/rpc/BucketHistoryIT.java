@@ -18,14 +18,14 @@ import dev.anvil.api.v1.PutHistorySettingsRequest;
 import dev.anvil.api.v1.UndeleteBucketRequest;
 import dev.anvil.api.v1.UndeleteRequest;
 import dev.anvil.catalogue.DeletionRequest;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.RegionalCatalogue;
-import dev.anvil.metadata.bucket.Buckets;
+import dev.anvil.metadata.bucket.BucketStore;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.history.HistoryQuotaEnforcer;
-import dev.anvil.metadata.object.ObjectCommits;
-import dev.anvil.metadata.object.ObjectDeletions;
+import dev.anvil.metadata.object.ObjectVersionCommitter;
+import dev.anvil.metadata.object.ObjectVersionDeleter;
 import dev.anvil.metadata.tenant.QuotaChange;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.metadata.usage.ReportedUsageRows;
@@ -61,9 +61,9 @@ class BucketHistoryIT {
     void aDeletedBucketReturnsWithItsIdItsSettingsAndItsObjects() {
         putSetting(name, "tagging", "<Tagging/>");
         BucketId id = IdBytesConverter.bucket(bucket.getBucketId());
-        service.bean(ObjectCommits.class).commit(RegionalCatalogue.commit(id, "k", 5));
-        service.bean(ObjectDeletions.class)
-                .delete(id, new DeletionRequest(new ObjectKey("k"), null, Preconditions.NONE));
+        service.bean(ObjectVersionCommitter.class).commit(RegionalCatalogue.commit(id, "k", 5));
+        service.bean(ObjectVersionDeleter.class)
+                .delete(id, new DeletionRequest(new ObjectKey("k"), null, WritePreconditions.NONE));
         Bucket before = lookUp(name);
         delete(name);
         assertThat(deletedBuckets()).containsExactly(name);
@@ -143,9 +143,9 @@ class BucketHistoryIT {
     void historyIsShortenedToTheQuota() {
         BucketId id = IdBytesConverter.bucket(bucket.getBucketId());
         for (int i = 0; i < 5; i++) {
-            service.bean(ObjectCommits.class).commit(RegionalCatalogue.commit(id, "k", 100));
+            service.bean(ObjectVersionCommitter.class).commit(RegionalCatalogue.commit(id, "k", 100));
         }
-        service.bean(Buckets.class).setQuota(new BucketName(name), new QuotaChange(450L, null));
+        service.bean(BucketStore.class).setQuota(new BucketName(name), new QuotaChange(450L, null));
         RegionalUsageStore usage = service.bean(RegionalUsageStore.class);
         usage.aggregate();
         service.bean(ReportedUsageRows.class).report(usage);
@@ -164,10 +164,10 @@ class BucketHistoryIT {
     void anUndeletionKeepsToTheQuotasOfTheBucketAndOfItsTenant() {
         BucketId id = IdBytesConverter.bucket(bucket.getBucketId());
         BucketId other = IdBytesConverter.bucket(create(branch).getBucketId());
-        service.bean(ObjectCommits.class).commit(RegionalCatalogue.commit(other, "k", 50));
-        service.bean(ObjectCommits.class).commit(RegionalCatalogue.commit(id, "k", 100));
-        service.bean(ObjectDeletions.class)
-                .delete(id, new DeletionRequest(new ObjectKey("k"), null, Preconditions.NONE));
+        service.bean(ObjectVersionCommitter.class).commit(RegionalCatalogue.commit(other, "k", 50));
+        service.bean(ObjectVersionCommitter.class).commit(RegionalCatalogue.commit(id, "k", 100));
+        service.bean(ObjectVersionDeleter.class)
+                .delete(id, new DeletionRequest(new ObjectKey("k"), null, WritePreconditions.NONE));
         UndeleteRequest request =
                 UndeleteRequest.newBuilder().setBucket(name).setTenantId(tenant).build();
 
@@ -192,7 +192,7 @@ class BucketHistoryIT {
     }
 
     private void setQuotas(long ofBucket, long ofTenant) {
-        service.bean(Buckets.class).setQuota(new BucketName(name), new QuotaChange(ofBucket, null));
+        service.bean(BucketStore.class).setQuota(new BucketName(name), new QuotaChange(ofBucket, null));
         service.database(Schema.GLOBAL)
                 .sql("update tenant set quota_bytes = ? where tenant_id = ?")
                 .params(ofTenant, TenantId.parse(tenant).value())

@@ -8,15 +8,15 @@ import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectHeader;
+import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.attribute.Tag;
-import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.catalogue.listing.Upload;
@@ -77,19 +77,19 @@ class CatalogueClientIT {
         Retention retention = new Retention(RetentionMode.GOVERNANCE, Instant.parse("2020-01-01T00:00:00Z"));
         ObjectAttributes attributes = ObjectAttributes.of(
                         Map.of(
-                                ObjectHeader.CONTENT_TYPE,
+                                StoredHttpHeader.CONTENT_TYPE,
                                 "text/plain",
-                                ObjectHeader.CONTENT_ENCODING,
+                                StoredHttpHeader.CONTENT_ENCODING,
                                 "gzip",
-                                ObjectHeader.STORAGE_CLASS,
+                                StoredHttpHeader.STORAGE_CLASS,
                                 "STANDARD_IA"),
                         Map.of("colour", "grün"),
                         List.of(new Tag("k", "")))
-                .with(new VersionProtection(retention, false, new Encryption.CustomerKey("salt", "check")))
+                .with(new ObjectLockAndEncryption(retention, false, new Encryption.CustomerKey("salt", "check")))
                 .withAcl("{}");
         UncommittedContent content = content(100);
         CommittedVersion committed = objects.commit(new ObjectCommit(
-                bucket, KEY, RegionalCatalogue.versionId(), content, attributes, Preconditions.NONE, null, null));
+                bucket, KEY, RegionalCatalogue.versionId(), content, attributes, WritePreconditions.NONE, null, null));
 
         ObjectVersion found = (ObjectVersion) objects.lookUp(bucket, KEY, null, ByteSelection.ALL);
         assertThat(found.attributes()).isEqualTo(attributes);
@@ -110,7 +110,7 @@ class CatalogueClientIT {
                         .protection()
                         .retention())
                 .isNull();
-        objects.delete(bucket, new DeletionRequest(KEY, null, Preconditions.NONE));
+        objects.delete(bucket, new DeletionRequest(KEY, null, WritePreconditions.NONE));
         assertThat(objects.lookUp(bucket, KEY, null, null)).isInstanceOf(DeleteMarker.class);
     }
 
@@ -128,7 +128,7 @@ class CatalogueClientIT {
                 reference,
                 RegionalCatalogue.versionId(),
                 parts,
-                Preconditions.NONE,
+                WritePreconditions.NONE,
                 List.of(),
                 OptionalLong.of(PART_BYTES + 7),
                 null,

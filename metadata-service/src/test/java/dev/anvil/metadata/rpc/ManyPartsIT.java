@@ -112,7 +112,7 @@ class ManyPartsIT {
 
     @Test
     void partsAreListedInPages() {
-        var parts = new dev.anvil.metadata.object.ObjectPartListings(CATALOGUE.database);
+        var parts = new dev.anvil.metadata.object.ObjectPartLister(CATALOGUE.database);
         var page = parts.list(BUCKET, KEY, null, 9_998, 1);
         assertThat(page.parts())
                 .singleElement()

@@ -6,7 +6,7 @@ import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ServiceCredential;
+import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.setting.HostPort;
 import io.grpc.ManagedChannel;
 import java.net.URI;
@@ -36,7 +36,7 @@ public final class RunningService implements AutoCloseable {
         this.context = context;
         int port = context.getBean(GrpcServerLifecycle.class).getPort();
         this.channel = new ServiceChannelFactory(
-                        new ServiceCredential(ClusterSecret.of(CLUSTER_SECRET), InstantSource.system()),
+                        new ClusterSecretProof(ClusterSecret.of(CLUSTER_SECRET), InstantSource.system()),
                         new InProcessServerRegistry(),
                         Optional.empty())
                 .open(new HostPort("127.0.0.1", port));

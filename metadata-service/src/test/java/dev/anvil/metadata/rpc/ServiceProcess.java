@@ -6,7 +6,7 @@ import dev.anvil.metadata.MetadataApplication;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ServiceCredential;
+import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.setting.HostPort;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
@@ -46,7 +46,7 @@ final class ServiceProcess implements AutoCloseable {
         command.add("--anvil.database.global-url=" + globalUrl);
         command.add("--anvil.database.regional-url=" + regionalUrl);
         channel = new ServiceChannelFactory(
-                        new ServiceCredential(ClusterSecret.of(CLUSTER_SECRET), InstantSource.system()),
+                        new ClusterSecretProof(ClusterSecret.of(CLUSTER_SECRET), InstantSource.system()),
                         new InProcessServerRegistry(),
                         Optional.empty())
                 .open(new HostPort("127.0.0.1", port));

@@ -2,7 +2,7 @@ package dev.anvil.metadata.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BlobId;
@@ -46,7 +46,7 @@ class OverdueReclaimSchedulerIT {
     private static BlobId overdue(RegionalCatalogue catalogue, BucketId bucket, Duration age) {
         BlobLayout blob = RegionalCatalogue.blob(5, Instant.now().minus(age));
         catalogue.commits.commit(
-                RegionalCatalogue.commit(bucket, "k", RegionalCatalogue.versionId(), 5, blob, Preconditions.NONE));
+                RegionalCatalogue.commit(bucket, "k", RegionalCatalogue.versionId(), 5, blob, WritePreconditions.NONE));
         catalogue.deleteForGood(bucket, "k");
         catalogue.jdbc.sql("delete from outbox").update();
         catalogue

@@ -63,18 +63,18 @@ final class AotContextGenerator extends ContextAotProcessor {
         Path output = Path.of(arguments[0]);
         UpSettings settings = UpSettings.read(new UpOptions(), Map.of());
         Secrets secrets = new Secrets("unused", "unused", "unused-cluster-secret", "unused");
-        ServiceVariables variables = new ServiceVariables(settings, secrets);
-        Services services = new Services(variables, settings, new StartupProgress(System.out));
+        ServiceEnvironmentVariables variables = new ServiceEnvironmentVariables(settings, secrets);
+        ServiceLauncher services = new ServiceLauncher(variables, settings, new StartupProgress(System.out));
         DatabaseUrls databases = new DatabaseUrls("postgres://unused", "postgres://unused");
-        List<HostPort> unused = List.of(new HostPort(ServiceVariables.LOOPBACK, 1));
+        List<HostPort> unused = List.of(new HostPort(ServiceEnvironmentVariables.LOOPBACK, 1));
         RequiredServiceAddresses addresses = new RequiredServiceAddresses(unused, unused, "");
         OneTimeSignInLink links = new OneTimeSignInLink(new SecureRandom(), InstantSource.system());
 
-        generate(output, services, Services.MEMBERSHIP, variables.membership());
-        generate(output, services, Services.METADATA, variables.metadata(databases));
-        generate(output, services, Services.STORAGE, variables.storage(addresses));
-        generate(output, services, Services.GC_WORKER, variables.worker(addresses));
-        generate(output, services, Services.GATEWAY, variables.gateway(addresses));
+        generate(output, services, ServiceLauncher.MEMBERSHIP, variables.membership());
+        generate(output, services, ServiceLauncher.METADATA, variables.metadata(databases));
+        generate(output, services, ServiceLauncher.STORAGE, variables.storage(addresses));
+        generate(output, services, ServiceLauncher.GC_WORKER, variables.worker(addresses));
+        generate(output, services, ServiceLauncher.GATEWAY, variables.gateway(addresses));
         generate(
                 output,
                 ConsoleApplication.class,
@@ -84,8 +84,8 @@ final class AotContextGenerator extends ContextAotProcessor {
         System.exit(0);
     }
 
-    private static void generate(Path output, Services services, String name, Map<String, String> variables) {
-        generate(output, Services.applicationOf(name), _ -> services.launch(name, variables));
+    private static void generate(Path output, ServiceLauncher services, String name, Map<String, String> variables) {
+        generate(output, ServiceLauncher.applicationOf(name), _ -> services.launch(name, variables));
     }
 
     private static void generate(Path output, Class<?> application, Consumer<Class<?>> start) {

@@ -14,8 +14,8 @@ public record DatabaseUrls(String global, String regional) {
     private static final String REGIONAL = "REGIONAL_DATABASE_URL";
 
     static Optional<DatabaseUrls> of(Map<String, String> environment) {
-        Optional<SourcedValue> global = SourcedValue.of(environment, GLOBAL);
-        Optional<SourcedValue> regional = SourcedValue.of(environment, REGIONAL);
+        Optional<SettingValueWithOrigin> global = SettingValueWithOrigin.of(environment, GLOBAL);
+        Optional<SettingValueWithOrigin> regional = SettingValueWithOrigin.of(environment, REGIONAL);
         if (global.isEmpty() && regional.isEmpty()) {
             return Optional.empty();
         }
@@ -23,7 +23,7 @@ public record DatabaseUrls(String global, String regional) {
         return Optional.of(new DatabaseUrls(globalUrl, checked(regional, REGIONAL, GLOBAL)));
     }
 
-    private static String checked(Optional<SourcedValue> setting, String name, String otherName) {
+    private static String checked(Optional<SettingValueWithOrigin> setting, String name, String otherName) {
         String url = setting.orElseThrow(() -> new InvalidSettingException(
                         name,
                         "(not set)",

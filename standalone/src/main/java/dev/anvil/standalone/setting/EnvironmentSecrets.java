@@ -16,7 +16,7 @@ public record EnvironmentSecrets(Map<String, String> values) {
 
     static EnvironmentSecrets of(Map<String, String> environment) {
         Map<String, String> values = new LinkedHashMap<>();
-        SourcedValue.of(environment, InstanceVariableNames.JWT_SECRET).ifPresent(setting -> {
+        SettingValueWithOrigin.of(environment, InstanceVariableNames.JWT_SECRET).ifPresent(setting -> {
             if (setting.value().length() < MIN_JWT_CHARACTERS) {
                 throw invalid(
                         setting,
@@ -24,7 +24,7 @@ public record EnvironmentSecrets(Map<String, String> values) {
             }
             values.put(InstanceVariableNames.JWT_SECRET, setting.value());
         });
-        SourcedValue.of(environment, InstanceVariableNames.SECRET_ENCRYPTION_KEY)
+        SettingValueWithOrigin.of(environment, InstanceVariableNames.SECRET_ENCRYPTION_KEY)
                 .ifPresent(setting -> {
                     if (!setting.value().matches("[0-9a-fA-F]{64}")) {
                         throw invalid(
@@ -32,7 +32,7 @@ public record EnvironmentSecrets(Map<String, String> values) {
                     }
                     values.put(InstanceVariableNames.SECRET_ENCRYPTION_KEY, setting.value());
                 });
-        SourcedValue.of(environment, InstanceVariableNames.CLUSTER_SECRET, "CLUSTER_SECRET")
+        SettingValueWithOrigin.of(environment, InstanceVariableNames.CLUSTER_SECRET, "CLUSTER_SECRET")
                 .ifPresent(setting -> {
                     if (setting.value().length() < ClusterSecret.MIN_CHARACTERS) {
                         throw invalid(
@@ -45,7 +45,7 @@ public record EnvironmentSecrets(Map<String, String> values) {
         return new EnvironmentSecrets(values);
     }
 
-    private static InvalidSettingException invalid(SourcedValue setting, String fix) {
+    private static InvalidSettingException invalid(SettingValueWithOrigin setting, String fix) {
         return new InvalidSettingException(setting.name(), "(" + setting.value().length() + " characters)", fix);
     }
 

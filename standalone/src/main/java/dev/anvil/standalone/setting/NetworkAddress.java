@@ -16,10 +16,10 @@ public record NetworkAddress(String host) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]{0,250}[A-Za-z0-9])?");
 
     public static void requireValid(String option, String address) {
-        var _ = parse(new SourcedValue(option, address));
+        var _ = parse(new SettingValueWithOrigin(option, address));
     }
 
-    static NetworkAddress parse(SourcedValue setting) {
+    static NetworkAddress parse(SettingValueWithOrigin setting) {
         String host = setting.value().replaceAll("[\\[\\]]", "");
         boolean isValid = literal(host)
                 .map(address -> !address.isLoopbackAddress() && !address.isAnyLocalAddress())

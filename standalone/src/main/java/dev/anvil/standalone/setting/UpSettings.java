@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public record UpSettings(
         DataFolder folder,
-        RememberedSettings remembered,
+        PersistedStartOptions remembered,
         Optional<NetworkAddress> network,
         HostPort api,
         HostPort s3,
@@ -31,7 +31,7 @@ public record UpSettings(
         Optional<HostPort> console,
         boolean consoleExplicit,
         ClusterDiscoverySettings cluster,
-        NodeServices roles,
+        LocalAndRemoteServices roles,
         int drives,
         RegionName region,
         Optional<DatabaseUrls> databases,
@@ -49,24 +49,25 @@ public record UpSettings(
 
     public static UpSettings read(UpOptions options, Map<String, String> variables) {
         DataFolder folder = options.folder();
-        RememberedSettings remembered = RememberedSettings.read(folder);
+        PersistedStartOptions remembered = PersistedStartOptions.read(folder);
         Map<String, String> environment = remembered.addTo(variables);
-        SourcedValue.of(environment, "ANVIL_TLS_CERTIFICATE").ifPresent(setting -> {
+        SettingValueWithOrigin.of(environment, "ANVIL_TLS_CERTIFICATE").ifPresent(setting -> {
             throw new InvalidSettingException(
                     setting.name(),
                     "'" + setting.value() + "'",
                     "unset it: `anvil up` does not support TLS. Use a proxy with TLS, or run gateway-service as its own process");
         });
-        Optional<SourcedValue> management =
-                SourcedValue.of("--management", options.management, environment, "MANAGEMENT_BIND_ADDR");
-        Optional<SourcedValue> console =
-                SourcedValue.of("--console", options.console, environment, "CONSOLE_BIND_ADDR");
-        Optional<NetworkAddress> network = SourcedValue.of(
-                        "--network", options.network, environment, RememberedSettings.NETWORK)
+        Optional<SettingValueWithOrigin> management =
+                SettingValueWithOrigin.of("--management", options.management, environment, "MANAGEMENT_BIND_ADDR");
+        Optional<SettingValueWithOrigin> console =
+                SettingValueWithOrigin.of("--console", options.console, environment, "CONSOLE_BIND_ADDR");
+        Optional<NetworkAddress> network = SettingValueWithOrigin.of(
+                        "--network", options.network, environment, PersistedStartOptions.NETWORK)
                 .map(NetworkAddress::parse);
         HostPort api = address(
-                SourcedValue.of("--api", options.api, environment, "API_LISTEN_ADDR", "GRPC_BIND_ADDR"), 50_051);
-        HostPort s3 = address(SourcedValue.of("--s3", options.s3, environment, "HTTP_BIND_ADDR"), 9_000);
+                SettingValueWithOrigin.of("--api", options.api, environment, "API_LISTEN_ADDR", "GRPC_BIND_ADDR"),
+                50_051);
+        HostPort s3 = address(SettingValueWithOrigin.of("--s3", options.s3, environment, "HTTP_BIND_ADDR"), 9_000);
         UpSettings settings = new UpSettings(
                 folder,
                 remembered.with(options),
@@ -80,13 +81,14 @@ public record UpSettings(
                         : Optional.of(address(console, 9_001)),
                 console.isPresent(),
                 cluster(options, environment, network),
-                NodeServices.read(options.roles, environment),
-                drives(folder, SourcedValue.of("--drives", options.drives, environment, "ANVIL_DRIVES")),
-                region(SourcedValue.of("--region", options.region, environment, "REGION")),
+                LocalAndRemoteServices.read(options.roles, environment),
+                drives(folder, SettingValueWithOrigin.of("--drives", options.drives, environment, "ANVIL_DRIVES")),
+                region(SettingValueWithOrigin.of("--region", options.region, environment, "REGION")),
                 DatabaseUrls.of(environment),
                 EnvironmentSecrets.of(environment),
-                InitialBucket.parseList(SourcedValue.of("--buckets", options.buckets, environment, BUCKETS_VARIABLE)),
-                LogFormat.of(SourcedValue.of(environment, "ANVIL_LOG_FORMAT")),
+                InitialBucket.parseList(
+                        SettingValueWithOrigin.of("--buckets", options.buckets, environment, BUCKETS_VARIABLE)),
+                LogFormat.of(SettingValueWithOrigin.of(environment, "ANVIL_LOG_FORMAT")),
                 LogLevel.read(name -> environment.getOrDefault(name, "")));
         settings.requireReachableAddresses();
         return settings;
@@ -201,7 +203,7 @@ public record UpSettings(
         };
     }
 
-    private static HostPort address(Optional<SourcedValue> setting, int port) {
+    private static HostPort address(Optional<SettingValueWithOrigin> setting, int port) {
         return setting.map(found -> HostPort.parse(found.name(), found.value()))
                 .orElse(new HostPort("127.0.0.1", port));
     }
@@ -210,11 +212,11 @@ public record UpSettings(
             UpOptions options, Map<String, String> environment, Optional<NetworkAddress> network) {
         boolean initialise = options.initCluster != null
                 ? options.initCluster
-                : SourcedValue.of(environment, "INIT_CLUSTER")
-                        .map(SourcedValue::isTrue)
+                : SettingValueWithOrigin.of(environment, "INIT_CLUSTER")
+                        .map(SettingValueWithOrigin::isTrue)
                         .orElse(false);
-        Optional<SourcedValue> listen =
-                SourcedValue.of("--cluster", options.cluster, environment, "CLUSTER_LISTEN_ADDR", "QUIC_BIND_ADDR");
+        Optional<SettingValueWithOrigin> listen = SettingValueWithOrigin.of(
+                "--cluster", options.cluster, environment, "CLUSTER_LISTEN_ADDR", "QUIC_BIND_ADDR");
         QuicMultiaddr requested = listen.map(setting -> QuicMultiaddr.parse(setting.name(), setting.value()))
                 .orElse(QuicMultiaddr.of("ip4", "127.0.0.1", 7_443));
         QuicMultiaddr actual = network.filter(_ -> requested.isLoopback())
@@ -224,21 +226,21 @@ public record UpSettings(
                 actual,
                 // Other nodes remember the port.
                 listen.isPresent() || network.isPresent(),
-                SourcedValue.of(environment, "ANVIL_STORAGE_PORT").map(setting -> setting.number(0, 65_535)),
+                SettingValueWithOrigin.of(environment, "ANVIL_STORAGE_PORT").map(setting -> setting.number(0, 65_535)),
                 initialise,
-                addresses(SourcedValue.of(environment, "BOOTSTRAP_ADDRS")),
+                addresses(SettingValueWithOrigin.of(environment, "BOOTSTRAP_ADDRS")),
                 // A node that other machines cannot reach would only find unrelated instances.
-                SourcedValue.of(environment, "ENABLE_MDNS")
-                        .map(SourcedValue::isTrue)
+                SettingValueWithOrigin.of(environment, "ENABLE_MDNS")
+                        .map(SettingValueWithOrigin::isTrue)
                         .orElse(!actual.isLoopback()),
-                addresses(SourcedValue.of(environment, "PUBLIC_CLUSTER_ADDRS", "PUBLIC_ADDRS")),
-                SourcedValue.of(environment, "PUBLIC_API_ADDR", "PUBLIC_GRPC_ADDR")
+                addresses(SettingValueWithOrigin.of(environment, "PUBLIC_CLUSTER_ADDRS", "PUBLIC_ADDRS")),
+                SettingValueWithOrigin.of(environment, "PUBLIC_API_ADDR", "PUBLIC_GRPC_ADDR")
                         .map(setting ->
                                 HostPort.parse(setting.name(), setting.value()).toString())
                         .orElse(""));
     }
 
-    private static List<QuicMultiaddr> addresses(Optional<SourcedValue> setting) {
+    private static List<QuicMultiaddr> addresses(Optional<SettingValueWithOrigin> setting) {
         return setting.stream()
                 .flatMap(found -> Arrays.stream(found.value().split(",", -1))
                         .filter(text -> !text.isBlank())
@@ -247,7 +249,7 @@ public record UpSettings(
     }
 
     /** With fewer drives than before, objects would lose some of their shards. */
-    private static int drives(DataFolder folder, Optional<SourcedValue> setting) {
+    private static int drives(DataFolder folder, Optional<SettingValueWithOrigin> setting) {
         String[] names = folder.drives().toFile().list((_, name) -> name.matches("drive-[0-9]+"));
         int existing = names == null
                 ? 0
@@ -269,13 +271,13 @@ public record UpSettings(
         return count;
     }
 
-    private static RegionName region(Optional<SourcedValue> setting) {
-        String name = setting.map(SourcedValue::value).orElse("us-east-1");
+    private static RegionName region(Optional<SettingValueWithOrigin> setting) {
+        String name = setting.map(SettingValueWithOrigin::value).orElse("us-east-1");
         try {
             return new RegionName(name);
         } catch (IllegalArgumentException _) {
             throw new InvalidSettingException(
-                    setting.map(SourcedValue::name).orElse("REGION"),
+                    setting.map(SettingValueWithOrigin::name).orElse("REGION"),
                     "'" + name + "'",
                     "use 1 to 63 characters of a-z, 0-9 and '-', beginning and ending with a letter or digit");
         }

@@ -9,7 +9,7 @@ import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.Superblock;
 import dev.anvil.storage.engine.SuperblockStore;
 import dev.anvil.storage.engine.disk.DriveProbe;
-import dev.anvil.storage.engine.disk.FolderDisk;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ final class DriveOpener implements AutoCloseable {
     /** One entry per file system, so that its drives share one reserve. */
     private final Map<Object, SharedFileSystemSpace> spaces = new ConcurrentHashMap<>();
 
-    private volatile LastKnownDrives knownDrives = LastKnownDrives.NONE;
+    private volatile LastKnownDriveFolders knownDrives = LastKnownDriveFolders.NONE;
 
     private volatile boolean closed;
 
@@ -84,7 +84,7 @@ final class DriveOpener implements AutoCloseable {
                 .map(Superblock::node)
                 .findFirst()
                 .orElseGet(NodeId::create);
-        knownDrives = LastKnownDrives.readFrom(claims.stream()
+        knownDrives = LastKnownDriveFolders.readFrom(claims.stream()
                 .filter(claim -> claim.isOf(node))
                 .map(Claim::folder)
                 .toList());
@@ -222,7 +222,7 @@ final class DriveOpener implements AutoCloseable {
         if (Files.notExists(folder)) {
             requireMounted(folder);
         }
-        FolderDisk.createFolder(folder);
+        FileSystemDriveDirectory.createFolder(folder);
         registerForClose(folder, DriveLock.take(folder));
         return new Claim(folder, superblockIn(folder));
     }
@@ -239,11 +239,11 @@ final class DriveOpener implements AutoCloseable {
         return new SuperblockStore(diskIn(folder)).read();
     }
 
-    private FolderDisk diskIn(Path folder) {
+    private FileSystemDriveDirectory diskIn(Path folder) {
         SharedFileSystemSpace space = SharedFileSystemDetector.device(folder)
                 .map(device -> spaces.computeIfAbsent(device, _ -> new SharedFileSystemSpace()))
                 .orElseGet(SharedFileSystemSpace::new);
-        return new FolderDisk(
+        return new FileSystemDriveDirectory(
                 folder,
                 settings.directWrites(),
                 SharedFileSystemDetector.countDrives(folder, settings.folders()),
@@ -256,7 +256,7 @@ final class DriveOpener implements AutoCloseable {
                 ? claim.superblock().map(Superblock::drive).filter(id -> !ids.contains(id))
                 : Optional.empty();
         try {
-            FolderDisk disk = diskIn(folder);
+            FileSystemDriveDirectory disk = diskIn(folder);
             Superblock superblock = superblockFor(claim, disk, node);
             if (!ids.add(superblock.drive())) {
                 throw new DriveRefused("drive " + superblock.drive() + " in " + folder
@@ -284,7 +284,7 @@ final class DriveOpener implements AutoCloseable {
         }
     }
 
-    private Superblock superblockFor(Claim claim, FolderDisk disk, NodeId node) throws IOException {
+    private Superblock superblockFor(Claim claim, FileSystemDriveDirectory disk, NodeId node) throws IOException {
         if (claim.superblock().isEmpty()) {
             Optional<Path> missing = knownDrives.missingMount(claim.folder());
             if (missing.isPresent()) {

@@ -28,7 +28,7 @@ final class Compaction {
     private static final long COMMIT_EVERY_BYTES = 8 << 20;
 
     private final SegmentLog log;
-    private final Appender appender;
+    private final RecordAppender appender;
     private final GroupCommit commits;
     private final ShardIndex index;
     private final OpenShards openShards;
@@ -47,7 +47,7 @@ final class Compaction {
 
     Compaction(
             SegmentLog log,
-            Appender appender,
+            RecordAppender appender,
             GroupCommit commits,
             ShardIndex index,
             OpenShards openShards,

@@ -1,6 +1,6 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.disk.Disk;
+import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
@@ -17,11 +17,11 @@ final class CompactionThreshold {
 
     private static final double MIN_DEAD_RATIO = 0.05;
 
-    private final Disk disk;
+    private final DriveDirectory disk;
     private final long reserveBytes;
     private final double maxDeadRatio;
 
-    CompactionThreshold(Disk disk, DriveSettings settings) {
+    CompactionThreshold(DriveDirectory disk, DriveSettings settings) {
         this.disk = disk;
         this.reserveBytes = settings.reserveBytes();
         this.maxDeadRatio = settings.compactAtDeadRatio();

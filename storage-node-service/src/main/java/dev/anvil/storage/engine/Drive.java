@@ -1,13 +1,13 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.model.CatalogueStamp;
+import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.CatalogueRolledBack;
 import dev.anvil.storage.engine.StorageFailure.DriveForeign;
 import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.StorageFailure.UnitCorrupt;
-import dev.anvil.storage.engine.disk.Disk;
 import dev.anvil.storage.engine.disk.DiskFullException;
+import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.segment.ReadBufferAllocator;
 import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.RecordType;
@@ -35,13 +35,13 @@ public final class Drive implements AutoCloseable {
     /** The minimum delay before a scrub, so that it does not compete with the reads after a start. */
     private static final Duration MIN_SCRUB_DELAY = Duration.ofSeconds(10);
 
-    private final Disk disk;
+    private final DriveDirectory disk;
     private final SuperblockStore superblocks;
     private final DriveSettings settings;
     private final ReentrantLock lock = new ReentrantLock();
     private final ShardIndex index;
     private final DriveHealth health;
-    private final SpareSegments spares;
+    private final PreallocatedSegmentPool spares;
     private final SegmentLog log;
     private final GroupCommit commits;
     private final OpenShards openShards;
@@ -64,7 +64,7 @@ public final class Drive implements AutoCloseable {
     private volatile Superblock superblock;
 
     private Drive(
-            Disk disk,
+            DriveDirectory disk,
             Superblock superblock,
             DriveSettings settings,
             ScrubSettings scrubSettings,
@@ -81,11 +81,12 @@ public final class Drive implements AutoCloseable {
         this.scrubSettings = scrubSettings;
         health = new DriveHealth(superblock.drive() + " (" + disk + ")");
         threads = new DriveIoExecutor(superblock.drive().toString());
-        spares = new SpareSegments(disk, settings.segmentBytes(), settings.reserveBytes());
+        spares = new PreallocatedSegmentPool(disk, settings.segmentBytes(), settings.reserveBytes());
         spares.adopt();
         log = new SegmentLog(disk, superblock.drive(), settings, random, spares);
         ReadErrorClassifier readErrors = new ReadErrorClassifier(disk, health, clock);
-        Recovery recovery = new Recovery(disk, superblock.drive(), log, index, quarantine, readErrors);
+        ShardIndexRecovery recovery =
+                new ShardIndexRecovery(disk, superblock.drive(), log, index, quarantine, readErrors);
         try {
             recovery.run();
         } catch (IOException | RuntimeException e) {
@@ -95,7 +96,7 @@ public final class Drive implements AutoCloseable {
         }
         warnings = recovery.warnings();
         commits = new GroupCommit(log, health, lock, settings.syncEveryBytes());
-        Appender appender = new Appender(log, commits, health, disk, settings.reserveBytes());
+        RecordAppender appender = new RecordAppender(log, commits, health, disk, settings.reserveBytes());
         openShards = new OpenShards(log, appender, commits, index, settings, clock);
         deletion = new ShardDeleter(log, appender, commits, index, openShards, quarantine);
         records = new RecordReader(health, readErrors, quarantine);
@@ -118,7 +119,7 @@ public final class Drive implements AutoCloseable {
 
     /** Opens the drive and starts its threads for syncs, maintenance, file preparation and scrubbing. */
     public static Drive open(
-            Disk disk,
+            DriveDirectory disk,
             Superblock superblock,
             DriveSettings settings,
             ScrubSettings scrubSettings,
@@ -157,13 +158,17 @@ public final class Drive implements AutoCloseable {
      * themselves.
      */
     static Drive openWithoutThreads(
-            Disk disk, Superblock superblock, DriveSettings settings, InstantSource clock, RandomGenerator random)
+            DriveDirectory disk,
+            Superblock superblock,
+            DriveSettings settings,
+            InstantSource clock,
+            RandomGenerator random)
             throws IOException {
         return openWithoutThreads(disk, superblock, settings, new ShardIndex(), clock, random);
     }
 
     static Drive openWithoutThreads(
-            Disk disk,
+            DriveDirectory disk,
             Superblock superblock,
             DriveSettings settings,
             ShardIndex index,
@@ -272,7 +277,7 @@ public final class Drive implements AutoCloseable {
      * Called before writes. The first catalogue that writes becomes the owner of the drive, and the drive stores the
      * highest epoch it has seen.
      */
-    public void claimFor(CatalogueStamp stamp) {
+    public void claimFor(CatalogueIdAndEpoch stamp) {
         requireCatalogue(stamp);
         Superblock current = superblock;
         if (current.catalogue().isEmpty() || stamp.epoch() > current.epoch()) {
@@ -281,7 +286,7 @@ public final class Drive implements AutoCloseable {
     }
 
     /** Called before reads. Fails if the drive belongs to another catalogue. */
-    public void requireCatalogue(CatalogueStamp stamp) {
+    public void requireCatalogue(CatalogueIdAndEpoch stamp) {
         Superblock current = superblock;
         if (current.catalogue().isPresent() && !current.catalogue().get().equals(stamp.catalogue())) {
             throw new DriveForeign("drive " + current.drive() + " belongs to catalogue "
@@ -294,7 +299,7 @@ public final class Drive implements AutoCloseable {
      * Called before shards are deleted because the catalogue does not reference them. Fails if the catalogue was
      * restored from a backup and is older than the drive's epoch.
      */
-    public void requireUpToDate(CatalogueStamp stamp) {
+    public void requireUpToDate(CatalogueIdAndEpoch stamp) {
         claimFor(stamp);
         long seen = superblock.epoch();
         if (stamp.epoch() < seen) {
@@ -304,7 +309,7 @@ public final class Drive implements AutoCloseable {
         }
     }
 
-    private synchronized void storeStamp(CatalogueStamp stamp) {
+    private synchronized void storeStamp(CatalogueIdAndEpoch stamp) {
         Superblock current = superblock;
         requireCatalogue(stamp);
         Superblock next = new Superblock(

@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class OpenShards {
     private final SegmentLog log;
-    private final Appender appender;
+    private final RecordAppender appender;
     private final GroupCommit commits;
     private final ShardIndex index;
     private final DriveSettings settings;
@@ -37,7 +37,7 @@ final class OpenShards {
 
     OpenShards(
             SegmentLog log,
-            Appender appender,
+            RecordAppender appender,
             GroupCommit commits,
             ShardIndex index,
             DriveSettings settings,

@@ -1,6 +1,6 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.disk.Disk;
+import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveProbe;
 import dev.anvil.storage.engine.disk.WriteLostException;
 import java.io.IOException;
@@ -24,12 +24,12 @@ final class ReadErrorClassifier {
 
     private record Location(String file, long offset) {}
 
-    private final Disk disk;
+    private final DriveDirectory disk;
     private final DriveHealth health;
     private final InstantSource clock;
     private final Map<Location, Instant> recent = new HashMap<>();
 
-    ReadErrorClassifier(Disk disk, DriveHealth health, InstantSource clock) {
+    ReadErrorClassifier(DriveDirectory disk, DriveHealth health, InstantSource clock) {
         this.disk = disk;
         this.health = health;
         this.clock = clock;

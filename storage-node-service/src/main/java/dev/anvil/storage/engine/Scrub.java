@@ -3,7 +3,7 @@ package dev.anvil.storage.engine;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
 import dev.anvil.storage.engine.StorageFailure.ShardNotFound;
-import dev.anvil.storage.engine.disk.Disk;
+import dev.anvil.storage.engine.disk.DriveDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -22,7 +22,7 @@ final class Scrub {
     private static final int PAGE = 1_000;
     private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
 
-    private final Disk disk;
+    private final DriveDirectory disk;
     private final ShardIndex index;
     private final ShardReader reader;
     private final CorruptShardSet quarantine;
@@ -35,7 +35,7 @@ final class Scrub {
     private boolean stopped;
 
     Scrub(
-            Disk disk,
+            DriveDirectory disk,
             ShardIndex index,
             ShardReader reader,
             CorruptShardSet quarantine,

@@ -1,8 +1,8 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
-import dev.anvil.storage.engine.disk.Disk;
-import dev.anvil.storage.engine.disk.DiskFile;
+import dev.anvil.storage.engine.disk.DriveDirectory;
+import dev.anvil.storage.engine.disk.DriveFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -26,10 +26,10 @@ record ScrubProgress(Optional<ShardId> after, Instant finished) {
     private static final String PREFIX = "scrub-";
     private static final int MAX_SIZE = 256;
 
-    static ScrubProgress readFrom(Disk disk) {
+    static ScrubProgress readFrom(DriveDirectory disk) {
         try {
             for (String name : names(disk)) {
-                try (DiskFile file = disk.open(name)) {
+                try (DriveFile file = disk.open(name)) {
                     ByteBuffer buffer = ByteBuffer.allocate(MAX_SIZE);
                     file.read(0, buffer);
                     return parse(StandardCharsets.UTF_8.decode(buffer.flip()).toString());
@@ -41,10 +41,10 @@ record ScrubProgress(Optional<ShardId> after, Instant finished) {
         return NONE;
     }
 
-    void writeTo(Disk disk) throws IOException {
+    void writeTo(DriveDirectory disk) throws IOException {
         List<String> older = names(disk);
         int version = older.isEmpty() ? 1 : Integer.parseInt(older.getFirst().substring(PREFIX.length())) + 1;
-        try (DiskFile file = disk.create(PREFIX + String.format("%08d", version))) {
+        try (DriveFile file = disk.create(PREFIX + String.format("%08d", version))) {
             file.write(
                     0,
                     StandardCharsets.UTF_8.encode(
@@ -67,7 +67,7 @@ record ScrubProgress(Optional<ShardId> after, Instant finished) {
         return new ScrubProgress(after, Instant.parse(fields[1]));
     }
 
-    private static List<String> names(Disk disk) throws IOException {
+    private static List<String> names(DriveDirectory disk) throws IOException {
         return disk.list().stream()
                 .filter(name -> name.matches(PREFIX + "\\d{8}"))
                 .sorted(Comparator.reverseOrder())

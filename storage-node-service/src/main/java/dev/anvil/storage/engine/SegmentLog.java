@@ -1,8 +1,8 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.DriveId;
-import dev.anvil.storage.engine.disk.Disk;
-import dev.anvil.storage.engine.disk.DiskFile;
+import dev.anvil.storage.engine.disk.DriveDirectory;
+import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.ZeroFiller;
 import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.RecordLocation;
@@ -28,11 +28,11 @@ final class SegmentLog {
     private static final int SMALL_RECORD = 128 << 10;
     private static final int ZEROS_PER_SMALL_BYTE = 8;
 
-    private final Disk disk;
+    private final DriveDirectory disk;
     private final DriveId drive;
     private final DriveSettings settings;
     private final RandomGenerator random;
-    private final SpareSegments spares;
+    private final PreallocatedSegmentPool spares;
     private final ConcurrentMap<Integer, Segment> segments = new ConcurrentHashMap<>();
 
     private final Set<Segment> stale = new HashSet<>();
@@ -43,7 +43,12 @@ final class SegmentLog {
     private long zeroedUpTo;
     private long smallBytes;
 
-    SegmentLog(Disk disk, DriveId drive, DriveSettings settings, RandomGenerator random, SpareSegments spares) {
+    SegmentLog(
+            DriveDirectory disk,
+            DriveId drive,
+            DriveSettings settings,
+            RandomGenerator random,
+            PreallocatedSegmentPool spares) {
         this.disk = disk;
         this.drive = drive;
         this.settings = settings;
@@ -191,7 +196,7 @@ final class SegmentLog {
             throw new IOException("this drive has no segment numbers left: drain it and create it again");
         }
         long salt = random.nextLong();
-        DiskFile file = newFile(Segment.nameOf(number), segmentHeader(number).encode(salt, 0), firstRecordSize);
+        DriveFile file = newFile(Segment.nameOf(number), segmentHeader(number).encode(salt, 0), firstRecordSize);
         Segment segment = new Segment(number, salt, file, RecordHeader.SIZE);
         segments.put(number, segment);
         lastNumber = number;
@@ -199,14 +204,14 @@ final class SegmentLog {
         return segment;
     }
 
-    private DiskFile newFile(String name, ByteBuffer beginning, int firstRecordSize) throws IOException {
-        DiskFile spare = spares.renameTo(name, beginning);
+    private DriveFile newFile(String name, ByteBuffer beginning, int firstRecordSize) throws IOException {
+        DriveFile spare = spares.renameTo(name, beginning);
         zeroedUpTo = spare == null ? RecordHeader.SIZE : spare.size();
         boolean large = firstRecordSize > Math.min(SMALL_RECORD, settings.segmentBytes() / 32);
         if (spare == null && large && spares.allocate()) {
             spare = spares.renameTo(name, beginning);
         }
-        DiskFile file = spare != null ? spare : disk.create(name);
+        DriveFile file = spare != null ? spare : disk.create(name);
         try {
             if (spare == null) {
                 file.write(0, beginning);

@@ -17,7 +17,7 @@ final class ShardDeleter {
     private record Tombstone(ShardId shard, Segment segment) {}
 
     private final SegmentLog log;
-    private final Appender appender;
+    private final RecordAppender appender;
     private final GroupCommit commits;
     private final ShardIndex index;
     private final OpenShards openShards;
@@ -28,7 +28,7 @@ final class ShardDeleter {
 
     ShardDeleter(
             SegmentLog log,
-            Appender appender,
+            RecordAppender appender,
             GroupCommit commits,
             ShardIndex index,
             OpenShards openShards,

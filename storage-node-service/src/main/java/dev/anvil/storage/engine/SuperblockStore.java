@@ -1,8 +1,8 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
-import dev.anvil.storage.engine.disk.Disk;
-import dev.anvil.storage.engine.disk.DiskFile;
+import dev.anvil.storage.engine.disk.DriveDirectory;
+import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,11 +21,11 @@ public final class SuperblockStore {
     private static final int COPIES = 2;
     private static final int MAX_SIZE = 4096;
 
-    private final Disk disk;
+    private final DriveDirectory disk;
     /** The version that was read last, or 0. */
     private int lastVersion;
 
-    public SuperblockStore(Disk disk) {
+    public SuperblockStore(DriveDirectory disk) {
         this.disk = disk;
     }
 
@@ -71,7 +71,7 @@ public final class SuperblockStore {
         List<Integer> older = versions(disk.list());
         int version = older.isEmpty() ? 1 : older.getFirst() + 1;
         for (int copy = 0; copy < COPIES; copy++) {
-            try (DiskFile file = disk.create(nameOf(version + copy))) {
+            try (DriveFile file = disk.create(nameOf(version + copy))) {
                 file.write(0, superblock.encode());
                 file.sync();
             }
@@ -113,7 +113,7 @@ public final class SuperblockStore {
     }
 
     private Optional<Superblock> readVersion(int version) throws IOException {
-        try (DiskFile file = disk.open(nameOf(version))) {
+        try (DriveFile file = disk.open(nameOf(version))) {
             ByteBuffer buffer = ByteBuffer.allocate(MAX_SIZE);
             file.read(0, buffer);
             return Superblock.decode(buffer.flip());

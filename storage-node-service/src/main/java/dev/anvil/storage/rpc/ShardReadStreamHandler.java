@@ -10,7 +10,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 final class ShardReadStreamHandler implements Runnable {
     private final Drive drive;
     private final ShardId shard;
-    private final ServerCallStreamObserver<OutgoingUnit> out;
+    private final ServerCallStreamObserver<OutgoingShardUnit> out;
     private final ReadBufferPool buffers;
     private int next;
     private final int end;
@@ -21,7 +21,7 @@ final class ShardReadStreamHandler implements Runnable {
             ShardId shard,
             int first,
             int end,
-            ServerCallStreamObserver<OutgoingUnit> out,
+            ServerCallStreamObserver<OutgoingShardUnit> out,
             ReadBufferPool buffers) {
         this.drive = drive;
         this.shard = shard;
@@ -49,7 +49,7 @@ final class ShardReadStreamHandler implements Runnable {
         }
     }
 
-    private void send(OutgoingUnit unit) {
+    private void send(OutgoingShardUnit unit) {
         try {
             out.onNext(unit);
         } catch (RuntimeException e) {
@@ -58,10 +58,10 @@ final class ShardReadStreamHandler implements Runnable {
         }
     }
 
-    private OutgoingUnit unit(int stripe) {
+    private OutgoingShardUnit unit(int stripe) {
         ReadBufferPool.PooledBuffer pooledBuffer = buffers.newBuffer();
         try {
-            return new OutgoingUnit(drive.read(shard, stripe, pooledBuffer), pooledBuffer);
+            return new OutgoingShardUnit(drive.read(shard, stripe, pooledBuffer), pooledBuffer);
         } catch (RuntimeException e) {
             pooledBuffer.close();
             throw e;

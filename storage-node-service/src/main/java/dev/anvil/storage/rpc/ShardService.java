@@ -43,11 +43,11 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     private static final int DEFAULT_PAGE = 1_000;
 
     private final LocalDrives drives;
-    private final OpenWriteStreams writes;
+    private final WriteStreamShutdownCloser writes;
     private final DeletionLogger deletions = new DeletionLogger();
     private final ReadBufferPool buffers;
 
-    ShardService(LocalDrives drives, OpenWriteStreams writes, ReadBufferPool buffers) {
+    ShardService(LocalDrives drives, WriteStreamShutdownCloser writes, ReadBufferPool buffers) {
         this.drives = drives;
         this.writes = writes;
         this.buffers = buffers;
@@ -57,12 +57,12 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     @Override
     public ServerServiceDefinition bindService() {
         var generated = ShardServiceGrpc.getWriteShardsMethod();
-        MethodDescriptor<IncomingFrame, WriteAnswer> writeShards = generated.toBuilder(
-                        new IncomingFrameMarshaller(), generated.getResponseMarshaller())
+        MethodDescriptor<IncomingShardWriteFrame, WriteAnswer> writeShards = generated.toBuilder(
+                        new IncomingShardWriteFrameMarshaller(), generated.getResponseMarshaller())
                 .build();
         var generatedRead = ShardServiceGrpc.getReadShardMethod();
-        MethodDescriptor<ReadShardRequest, OutgoingUnit> readShard = generatedRead.toBuilder(
-                        generatedRead.getRequestMarshaller(), new OutgoingUnitMarshaller())
+        MethodDescriptor<ReadShardRequest, OutgoingShardUnit> readShard = generatedRead.toBuilder(
+                        generatedRead.getRequestMarshaller(), new OutgoingShardUnitMarshaller())
                 .build();
         Set<String> customMethods = Set.of(writeShards.getFullMethodName(), readShard.getFullMethodName());
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(ShardServiceGrpc.SERVICE_NAME);
@@ -75,7 +75,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
                 .build();
     }
 
-    private void read(ReadShardRequest request, StreamObserver<OutgoingUnit> out) {
+    private void read(ReadShardRequest request, StreamObserver<OutgoingShardUnit> out) {
         handle(out, () -> {
             Drive drive = drive(request.getDriveId());
             IdProtoConverter.stamp(request.getCatalogue()).ifPresent(drive::requireCatalogue);
@@ -87,7 +87,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
                 throw ServiceFailure.invalid("shard " + shard + " has " + units + " units; requested were " + count
                         + " from unit " + first + " on");
             }
-            ServerCallStreamObserver<OutgoingUnit> call = (ServerCallStreamObserver<OutgoingUnit>) out;
+            ServerCallStreamObserver<OutgoingShardUnit> call = (ServerCallStreamObserver<OutgoingShardUnit>) out;
             call.setOnCancelHandler(() -> {});
             call.setOnReadyHandler(new ShardReadStreamHandler(drive, shard, first, first + count, call, buffers));
         });

@@ -8,7 +8,7 @@ import dev.anvil.storage.drive.LocalDrives;
 import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.ShardUnitData;
 import dev.anvil.storage.engine.StorageFailure;
-import dev.anvil.storage.rpc.IncomingFrame.End;
+import dev.anvil.storage.rpc.IncomingShardWriteFrame.End;
 import dev.anvil.storage.v1.WriteAnswer;
 import io.grpc.stub.StreamObserver;
 import java.util.HashSet;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * thread that syncs the drive. When the node stops, shards that have begun are completed, new ones are rejected, and
  * then the stream ends.
  */
-final class ShardWriteStreamHandler implements StreamObserver<IncomingFrame> {
+final class ShardWriteStreamHandler implements StreamObserver<IncomingShardWriteFrame> {
     /** Limits the memory for failed shards whose senders never acknowledge the failure. */
     private static final int MAX_FAILED = 10_000;
 
@@ -57,7 +57,7 @@ final class ShardWriteStreamHandler implements StreamObserver<IncomingFrame> {
     }
 
     @Override
-    public void onNext(IncomingFrame frame) {
+    public void onNext(IncomingShardWriteFrame frame) {
         try (frame) {
             if (!closed) {
                 handle(driveOf(frame), frame);
@@ -88,7 +88,7 @@ final class ShardWriteStreamHandler implements StreamObserver<IncomingFrame> {
         responses.completeAfterPendingResponses();
     }
 
-    private Drive driveOf(IncomingFrame frame) {
+    private Drive driveOf(IncomingShardWriteFrame frame) {
         DriveId id = drive == null ? IdProtoConverter.drive(frame.driveId()) : drive;
         // Looked up for every frame, because reopening a failed drive creates a new object.
         Drive found = drives.find(id).orElseThrow(() -> StorageFailureMapping.unknownDrive(id));
@@ -99,7 +99,7 @@ final class ShardWriteStreamHandler implements StreamObserver<IncomingFrame> {
         return found;
     }
 
-    private void handle(Drive target, IncomingFrame frame) {
+    private void handle(Drive target, IncomingShardWriteFrame frame) {
         ShardId shard = frame.shard();
         boolean ends = !(frame.end() instanceof End.None);
         if (failed.contains(shard)) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
-import dev.anvil.storage.engine.disk.DiskFile;
-import dev.anvil.storage.engine.disk.FolderDisk;
+import dev.anvil.storage.engine.disk.DriveFile;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.disk.ZeroFiller;
 import java.io.IOException;
@@ -85,10 +85,10 @@ class DriveSpeedIT {
      * one writes zeros first.
      */
     private void leaveDeadSegments(String name, int count) throws IOException {
-        FolderDisk disk =
-                new FolderDisk(Files.createDirectories(folder.resolve(name)), true, 1, new SharedFileSystemSpace());
+        FileSystemDriveDirectory disk = new FileSystemDriveDirectory(
+                Files.createDirectories(folder.resolve(name)), true, 1, new SharedFileSystemSpace());
         for (int i = 1; i <= count; i++) {
-            try (DiskFile file = disk.create("spare-" + i)) {
+            try (DriveFile file = disk.create("spare-" + i)) {
                 ZeroFiller.write(0, DriveSettings.DEFAULTS.segmentBytes(), file::write);
                 file.sync();
             }
@@ -266,7 +266,7 @@ class DriveSpeedIT {
 
     private Drive open(String name, Superblock superblock) throws IOException {
         Path path = Files.createDirectories(folder.resolve(name));
-        FolderDisk disk = new FolderDisk(path, true, 1, new SharedFileSystemSpace());
+        FileSystemDriveDirectory disk = new FileSystemDriveDirectory(path, true, 1, new SharedFileSystemSpace());
         SuperblockStore store = new SuperblockStore(disk);
         if (store.read().isEmpty()) {
             store.write(superblock);

@@ -3,7 +3,7 @@ package dev.anvil.storage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.model.CatalogueStamp;
+import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
@@ -400,11 +400,11 @@ class DriveTest {
     @Test
     void superblockMayChangeDuringMaintenance() throws Exception {
         UUID catalogue = UUID.randomUUID();
-        drive.claimFor(new CatalogueStamp(catalogue, 1));
+        drive.claimFor(new CatalogueIdAndEpoch(catalogue, 1));
         AtomicReference<Thread> claim = new AtomicReference<>();
         disk.afterListing(() -> {
             disk.afterListing(() -> {});
-            Thread claiming = Thread.ofPlatform().start(() -> drive.claimFor(new CatalogueStamp(catalogue, 2)));
+            Thread claiming = Thread.ofPlatform().start(() -> drive.claimFor(new CatalogueIdAndEpoch(catalogue, 2)));
             claim.set(claiming);
             joinFor(claiming, Duration.ofMillis(200));
         });
@@ -546,11 +546,11 @@ class DriveTest {
     @Test
     void driveBelongsToOneCatalogue() throws IOException {
         UUID catalogue = UUID.randomUUID();
-        drive.requireCatalogue(new CatalogueStamp(UUID.randomUUID(), 1));
-        drive.claimFor(new CatalogueStamp(catalogue, 7));
-        drive.claimFor(new CatalogueStamp(catalogue, 3));
+        drive.requireCatalogue(new CatalogueIdAndEpoch(UUID.randomUUID(), 1));
+        drive.claimFor(new CatalogueIdAndEpoch(catalogue, 7));
+        drive.claimFor(new CatalogueIdAndEpoch(catalogue, 3));
         assertThat(new SuperblockStore(disk).read().orElseThrow().epoch()).isEqualTo(7);
-        CatalogueStamp other = new CatalogueStamp(UUID.randomUUID(), 9);
+        CatalogueIdAndEpoch other = new CatalogueIdAndEpoch(UUID.randomUUID(), 9);
         assertThatThrownBy(() -> drive.claimFor(other)).isInstanceOf(DriveForeign.class);
         assertThatThrownBy(() -> drive.requireCatalogue(other)).isInstanceOf(DriveForeign.class);
     }
@@ -558,11 +558,11 @@ class DriveTest {
     @Test
     void refusesDeletionsOfARestoredCatalogue() {
         UUID catalogue = UUID.randomUUID();
-        drive.requireUpToDate(new CatalogueStamp(catalogue, 7));
-        assertThatThrownBy(() -> drive.requireUpToDate(new CatalogueStamp(catalogue, 6)))
+        drive.requireUpToDate(new CatalogueIdAndEpoch(catalogue, 7));
+        assertThatThrownBy(() -> drive.requireUpToDate(new CatalogueIdAndEpoch(catalogue, 6)))
                 .isInstanceOf(CatalogueRolledBack.class)
                 .hasMessageContaining("epoch 7");
-        drive.requireUpToDate(new CatalogueStamp(catalogue, 8));
+        drive.requireUpToDate(new CatalogueIdAndEpoch(catalogue, 8));
     }
 
     @Test

@@ -2,9 +2,9 @@ package dev.anvil.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.storage.engine.disk.Disk;
-import dev.anvil.storage.engine.disk.DiskFile;
 import dev.anvil.storage.engine.disk.DiskFullException;
+import dev.anvil.storage.engine.disk.DriveDirectory;
+import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.ReadableFile;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.segment.Segment;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * A disk in memory that loses data that was not synced. At a power failure every unsynced write is randomly kept, lost
  * or torn. The same applies to created, deleted and renamed files.
  */
-final class FakeDisk implements Disk {
+final class FakeDisk implements DriveDirectory {
     private static final int SECTOR = 512;
 
     private final RandomGenerator random;
@@ -168,7 +168,7 @@ final class FakeDisk implements Disk {
     }
 
     @Override
-    public synchronized DiskFile create(String name) throws IOException {
+    public synchronized DriveFile create(String name) throws IOException {
         maybeFail("create");
         if (visible.containsKey(name)) {
             throw new IOException(name + " exists");
@@ -185,7 +185,7 @@ final class FakeDisk implements Disk {
         if (random.nextBoolean()) {
             return false;
         }
-        try (DiskFile file = create(name)) {
+        try (DriveFile file = create(name)) {
             file.write(0, ByteBuffer.allocate((int) bytes));
             return true;
         } catch (DiskFullException _) {
@@ -195,7 +195,7 @@ final class FakeDisk implements Disk {
     }
 
     @Override
-    public synchronized DiskFile open(String name) throws IOException {
+    public synchronized DriveFile open(String name) throws IOException {
         FakeFile file = visible.get(name);
         if (file == null) {
             throw new IOException(name + " does not exist");
@@ -224,7 +224,7 @@ final class FakeDisk implements Disk {
 
     /** Unsynced earlier writes may still be lost. */
     @Override
-    public synchronized DiskFile reopen(String name) throws IOException {
+    public synchronized DriveFile reopen(String name) throws IOException {
         maybeFail("reopen");
         return open(name);
     }
@@ -312,7 +312,7 @@ final class FakeDisk implements Disk {
         }
     }
 
-    private static final class FakeFile implements DiskFile {
+    private static final class FakeFile implements DriveFile {
         private final FakeDisk disk;
         /** The content that readers see: the page cache. */
         private final Bytes cached;

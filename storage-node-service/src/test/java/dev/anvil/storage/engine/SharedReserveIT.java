@@ -8,7 +8,7 @@ import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.storage.engine.StorageFailure.DriveFull;
-import dev.anvil.storage.engine.disk.FolderDisk;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,8 +47,8 @@ class SharedReserveIT {
         SharedFileSystemSpace space = new SharedFileSystemSpace();
         for (int i = 0; i < DRIVES; i++) {
             Path own = folder.resolve("drive-" + i);
-            FolderDisk.createFolder(own);
-            FolderDisk disk = new FolderDisk(own, false, DRIVES, space);
+            FileSystemDriveDirectory.createFolder(own);
+            FileSystemDriveDirectory disk = new FileSystemDriveDirectory(own, false, DRIVES, space);
             Superblock superblock = Superblock.create(NodeId.create());
             new SuperblockStore(disk).write(superblock);
             drives.add(Drive.open(

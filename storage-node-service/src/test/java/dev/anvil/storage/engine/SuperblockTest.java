@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.model.NodeId;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
-import dev.anvil.storage.engine.disk.DiskFile;
+import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,7 +69,7 @@ class SuperblockTest {
         String newer = text.substring(0, text.indexOf("crc32c")).replace("format=1", "format=2");
         CRC32C crc = new CRC32C();
         crc.update(newer.getBytes(StandardCharsets.UTF_8));
-        try (DiskFile file = disk.create("superblock-00000001")) {
+        try (DriveFile file = disk.create("superblock-00000001")) {
             file.write(
                     0,
                     ByteBuffer.wrap((newer + "crc32c=" + String.format("%08x", crc.getValue()) + "\n")

@@ -51,10 +51,10 @@ class ConventionsTest {
             Map.entry("PasswordAttemptLimit", "a number for each hash of a name"),
             Map.entry("TokenSignatureVerifier", "50 documents of at most 64 KiB"),
             Map.entry("Replicator", "targets that administrators define"),
-            Map.entry("TargetClients", "targets that administrators define"),
+            Map.entry("ReplicationTargetS3Clients", "targets that administrators define"),
             Map.entry("DigestThread", "included in the memory of a request"),
-            Map.entry("BlockPool", "included in the memory of requests"),
-            Map.entry("BlockPipe", "included in the memory of a request"),
+            Map.entry("BodyBufferPool", "included in the memory of requests"),
+            Map.entry("OutputToInputStreamPipe", "included in the memory of a request"),
             Map.entry("GrpcUploadInputStream", "included in the memory of a request"),
             Map.entry("GrpcShardDamageReporter", "ids of shards"),
             Map.entry("DriveIoExecutor", "work for calls of other services"));

@@ -15,8 +15,8 @@ import dev.anvil.libp2p.multistream.ProtocolResponder;
 import dev.anvil.libp2p.wire.FrameDecoder;
 import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.policy.Policy;
-import dev.anvil.s3.http.Parameters;
 import dev.anvil.s3.http.PercentDecoder;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import dev.anvil.s3.xml.UrlEncoding;
 import io.netty.buffer.Unpooled;
@@ -66,7 +66,7 @@ final class PublicParsers {
     static void url(byte[] input) {
         String text = new String(input, UTF_8);
         require(PercentDecoder.path(UrlEncoding.encodePath(text)).equals(text), "an encoded key is decoded unchanged");
-        Parameters.parse(text);
+        QueryParameters.parse(text);
         PercentDecoder.path(text);
     }
 

@@ -234,7 +234,7 @@ enum Scenario {
             "downloads of the console that the browser does not read",
             (target, _) -> new UnreadZipFiles(target),
             "console object.ZipController",
-            "console object.ContentController"),
+            "console object.ObjectDownloadController"),
     CONSOLE_PAGES(
             SIGNED_IN,
             "pages of the console, and forms of the maximum size",

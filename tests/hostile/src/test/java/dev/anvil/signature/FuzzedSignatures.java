@@ -2,7 +2,7 @@ package dev.anvil.signature;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import java.util.HashMap;
 import java.util.List;
@@ -21,11 +21,11 @@ public final class FuzzedSignatures {
                 fields.put(line.substring(0, colon), List.of(line.substring(colon + 1)));
             }
         });
-        parse(new SignedRequest("PUT", "", "/photos/cat", Parameters.NONE, RequestHeaders.of(fields)));
+        parse(new SignedRequest("PUT", "", "/photos/cat", QueryParameters.NONE, RequestHeaders.of(fields)));
     }
 
     public static void url(byte[] input) {
-        Parameters parameters = Parameters.parse(new String(input, ISO_8859_1));
+        QueryParameters parameters = QueryParameters.parse(new String(input, ISO_8859_1));
         parse(new SignedRequest("GET", "", "/photos/cat", parameters, RequestHeaders.of(Map.of())));
     }
 

@@ -46,7 +46,7 @@ final class NodeConnectionAcceptor {
     private final Supplier<Optional<InetSocketAddress>> server;
     private final UnverifiedConnectionLimiter handshakes = new UnverifiedConnectionLimiter(MAX_HANDSHAKES);
 
-    NodeConnectionAcceptor(NodePort port) {
+    NodeConnectionAcceptor(InterNodeRelayTarget port) {
         try {
             this.context = GrpcSslContexts.configure(
                             SslContextBuilder.forServer(port.tls().managers().getKeyManagerFactory()), SslProvider.JDK)

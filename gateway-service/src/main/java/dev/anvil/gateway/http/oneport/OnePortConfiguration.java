@@ -87,7 +87,7 @@ class OnePortConfiguration {
             ClientConnectionSettings connectionSettings,
             GrpcCallSizeLimits sizes,
             OnePortMemoryLimits memory,
-            ObjectProvider<NodePort> nodePort,
+            ObjectProvider<InterNodeRelayTarget> nodePort,
             SslBundles bundles,
             GrpcServiceDiscoverer services,
             GrpcServiceConfigurer configurer,

@@ -35,7 +35,7 @@ final class OnePortNegotiator implements ProtocolNegotiator {
 
     OnePortNegotiator(
             TomcatConnectionFactory tomcatConnections,
-            Optional<NodePort> nodePort,
+            Optional<InterNodeRelayTarget> nodePort,
             OnePortTls tls,
             ClientConnectionSettings connectionSettings,
             GrpcCallSizeLimits sizes,

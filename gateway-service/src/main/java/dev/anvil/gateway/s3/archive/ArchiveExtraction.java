@@ -3,11 +3,11 @@ package dev.anvil.gateway.s3.archive;
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
 import dev.anvil.catalogue.attribute.StoredChecksum;
-import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.admission.QuotaGuard;
 import dev.anvil.gateway.auth.Caller;
@@ -15,7 +15,7 @@ import dev.anvil.gateway.body.BodyDigests;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.body.DigestingBodyStreamFactory;
 import dev.anvil.gateway.body.FormUploadBody;
-import dev.anvil.gateway.catalogue.StagingBuckets;
+import dev.anvil.gateway.catalogue.StagingBucketCatalogue;
 import dev.anvil.gateway.content.ContentWriter;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
 import dev.anvil.gateway.s3.RequestTarget;
@@ -28,7 +28,7 @@ import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
-import dev.anvil.gateway.s3.header.UploadHeaders;
+import dev.anvil.gateway.s3.header.UploadHeaderValidator;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.model.AppId;
 import dev.anvil.model.BucketId;
@@ -86,7 +86,7 @@ public final class ArchiveExtraction {
 
     private static final Set<Checksum.Algorithm> CHECKSUMS = Set.of(Checksum.Algorithm.CRC64NVME);
 
-    private final StagingBuckets stagingBuckets;
+    private final StagingBucketCatalogue stagingBuckets;
     private final ObjectCatalogue objects;
     private final ContentWriter contents;
     private final ObjectEncryptionKeyResolver keys;
@@ -96,7 +96,7 @@ public final class ArchiveExtraction {
     private final InstantSource clock;
 
     ArchiveExtraction(
-            StagingBuckets stagingBuckets,
+            StagingBucketCatalogue stagingBuckets,
             ObjectCatalogue objects,
             ContentWriter contents,
             ObjectEncryptionKeyResolver keys,
@@ -123,7 +123,7 @@ public final class ArchiveExtraction {
         S3RequestContext context = request.context();
         Bucket bucket = request.bucket();
         requireSupported(request);
-        Set<Checksum.Algorithm> checksums = UploadHeaders.checksums(context.body());
+        Set<Checksum.Algorithm> checksums = UploadHeaderValidator.checksums(context.body());
         BucketId staging = stagingBuckets.create();
         BodyDigests digests;
         try {
@@ -176,7 +176,7 @@ public final class ArchiveExtraction {
         ObjectMetadataHeaders.of(context.headers());
         keys.forNewObject(context.headers(), request.bucket());
         acls.ofNewObject(context, request.bucket());
-        UploadHeaders.checksums(context.body());
+        UploadHeaderValidator.checksums(context.body());
         UnsupportedHeaderCheck.require(context.headers());
     }
 
@@ -238,7 +238,7 @@ public final class ArchiveExtraction {
                         // These describe the archive.
                         .withoutPrefix("content-")
                         .with(headersOf(file)))
-                .with(VersionProtection.NONE.with(
+                .with(ObjectLockAndEncryption.NONE.with(
                         dataKey.map(NewObjectDataKey::encryption).orElse(null)))
                 .withAcl(acls.ofNewObject(context, request.bucket()));
         return new NewObject(staging, key, attributes, dataKey.orElse(null), context.appId());
@@ -272,7 +272,7 @@ public final class ArchiveExtraction {
                     VersionId.create(clock.instant()),
                     content,
                     object.attributes(),
-                    Preconditions.NONE,
+                    WritePreconditions.NONE,
                     object.writer(),
                     null);
             return contents.commit(content, () -> objects.commit(commit));

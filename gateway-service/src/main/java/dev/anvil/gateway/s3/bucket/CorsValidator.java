@@ -24,7 +24,7 @@ final class CorsValidator implements BucketSettingValidator {
     }
 
     private static String normalize(XmlElement root) {
-        List<XmlElement> rules = BucketSettingXml.requiredChildren(root, "CORSRule", MAX_RULES);
+        List<XmlElement> rules = SettingXmlValidation.requiredChildren(root, "CORSRule", MAX_RULES);
         rules.forEach(CorsValidator::check);
         return XmlWriter.document(xml -> {
             xml.openRoot("CORSConfiguration");
@@ -34,14 +34,14 @@ final class CorsValidator implements BucketSettingValidator {
     }
 
     private static void check(XmlElement rule) {
-        for (XmlElement method : BucketSettingXml.requiredChildren(rule, "AllowedMethod", MAX_VALUES)) {
+        for (XmlElement method : SettingXmlValidation.requiredChildren(rule, "AllowedMethod", MAX_VALUES)) {
             if (!METHODS.contains(method.text())) {
                 throw new S3ErrorException(
                         S3ErrorCode.INVALID_REQUEST,
                         "Found unsupported HTTP method in CORS config. Unsupported method is " + method.text());
             }
         }
-        BucketSettingXml.requiredChildren(rule, "AllowedOrigin", MAX_VALUES).forEach(CorsValidator::requireOneStar);
+        SettingXmlValidation.requiredChildren(rule, "AllowedOrigin", MAX_VALUES).forEach(CorsValidator::requireOneStar);
         rule.children("AllowedHeader").forEach(CorsValidator::requireOneStar);
         rule.children("AllowedHeader").forEach(CorsValidator::requireName);
         rule.children("ExposeHeader").forEach(CorsValidator::requireName);

@@ -4,7 +4,7 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.event.NotificationRules;
-import dev.anvil.gateway.event.Webhooks;
+import dev.anvil.gateway.event.WebhookRegistry;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
@@ -20,9 +20,9 @@ final class NotificationOperations implements S3OperationProvider {
     private static final NotificationRules NONE = new NotificationRules(List.of());
 
     private final BucketSettingStore settings;
-    private final Webhooks webhooks;
+    private final WebhookRegistry webhooks;
 
-    NotificationOperations(BucketSettingStore settings, Webhooks webhooks) {
+    NotificationOperations(BucketSettingStore settings, WebhookRegistry webhooks) {
         this.settings = settings;
         this.webhooks = webhooks;
     }

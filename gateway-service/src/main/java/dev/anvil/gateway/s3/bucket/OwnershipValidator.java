@@ -21,8 +21,9 @@ final class OwnershipValidator implements BucketSettingValidator {
     @Override
     public String check(byte[] document) {
         return document(XmlReader.parse(document, "OwnershipControls", root -> {
-            XmlElement rule = BucketSettingXml.requiredChildren(root, "Rule", 1).getFirst();
-            return BucketSettingXml.oneOf(rule, "ObjectOwnership", VALUES);
+            XmlElement rule =
+                    SettingXmlValidation.requiredChildren(root, "Rule", 1).getFirst();
+            return SettingXmlValidation.oneOf(rule, "ObjectOwnership", VALUES);
         }));
     }
 

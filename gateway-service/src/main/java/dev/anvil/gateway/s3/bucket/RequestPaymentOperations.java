@@ -45,7 +45,7 @@ final class RequestPaymentOperations implements S3OperationProvider {
         String payer = XmlReader.parse(
                 settings.body(request),
                 "RequestPaymentConfiguration",
-                root -> BucketSettingXml.oneOf(
+                root -> SettingXmlValidation.oneOf(
                         root, "Payer", Set.of(RequesterPaysGate.OWNER, RequesterPaysGate.REQUESTER)));
         settings.put(request, BucketSetting.REQUEST_PAYMENT, payer);
         return S3Response.ok();

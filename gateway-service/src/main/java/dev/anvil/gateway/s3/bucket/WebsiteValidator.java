@@ -62,7 +62,7 @@ final class WebsiteValidator implements BucketSettingValidator {
                 throw invalid(count + " routing rules provided, the number of routing rules in a website configuration"
                         + " is limited to " + MAX_RULES + ".");
             }
-            List<XmlElement> all = BucketSettingXml.requiredChildren(rules, "RoutingRule", MAX_RULES);
+            List<XmlElement> all = SettingXmlValidation.requiredChildren(rules, "RoutingRule", MAX_RULES);
             xml.open("RoutingRules");
             all.forEach(rule -> rule(xml, rule));
             xml.close();

@@ -4,7 +4,7 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.body.BlockPool;
+import dev.anvil.gateway.body.BodyBufferPool;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.body.FormUploadBody;
 import dev.anvil.gateway.s3.HandlerTable;
@@ -36,7 +36,7 @@ final class PostObjectOperation implements S3OperationProvider {
     private final PostPolicySignatureVerifier<Caller.App> signatures;
     private final S3RequestAuthorizer access;
     private final Supplier<S3OperationHandler> putHandler;
-    private final BlockPool blocks;
+    private final BodyBufferPool blocks;
 
     /** The handler table is used lazily, because it contains this handler itself. */
     PostObjectOperation(
@@ -44,7 +44,7 @@ final class PostObjectOperation implements S3OperationProvider {
             SigV2Setting sigV2,
             S3RequestAuthorizer access,
             ObjectProvider<HandlerTable> handlers,
-            BlockPool blocks) {
+            BodyBufferPool blocks) {
         this.signatures = new PostPolicySignatureVerifier<>(keys, sigV2);
         this.access = access;
         this.putHandler =

@@ -5,8 +5,8 @@ import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters;
 import dev.anvil.s3.http.PercentDecoder;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +54,7 @@ public record CopySource(
     }
 
     private static String query(String raw) {
-        return Parameters.parse(raw).first("versionId").orElse("");
+        return QueryParameters.parse(raw).first("versionId").orElse("");
     }
 
     private static S3ErrorException invalid() {

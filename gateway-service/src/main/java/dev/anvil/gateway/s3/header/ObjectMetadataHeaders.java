@@ -1,7 +1,7 @@
 package dev.anvil.gateway.s3.header;
 
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectHeader;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -41,8 +41,8 @@ public final class ObjectMetadataHeaders {
 
     public static ObjectAttributes of(RequestHeaders received) {
         RequestHeaders headers = Rfc2047HeaderCodec.decode(received);
-        Map<ObjectHeader, String> stored = new EnumMap<>(ObjectHeader.class);
-        for (ObjectHeader header : ObjectHeader.values()) {
+        Map<StoredHttpHeader, String> stored = new EnumMap<>(StoredHttpHeader.class);
+        for (StoredHttpHeader header : StoredHttpHeader.values()) {
             String value = switch (header) {
                 case CONTENT_ENCODING -> contentEncoding(headers);
                 case WEBSITE_REDIRECT -> redirect(headers);
@@ -117,11 +117,11 @@ public final class ObjectMetadataHeaders {
 
     public static S3Response addTo(S3Response response, ObjectAttributes attributes) {
         S3Response result = response;
-        for (ObjectHeader header : ObjectHeader.values()) {
+        for (StoredHttpHeader header : StoredHttpHeader.values()) {
             result = result.header(header.httpName(), attributes.header(header));
         }
-        if (attributes.header(ObjectHeader.CONTENT_TYPE) == null) {
-            result = result.header(ObjectHeader.CONTENT_TYPE.httpName(), ObjectHeader.DEFAULT_CONTENT_TYPE);
+        if (attributes.header(StoredHttpHeader.CONTENT_TYPE) == null) {
+            result = result.header(StoredHttpHeader.CONTENT_TYPE.httpName(), StoredHttpHeader.DEFAULT_CONTENT_TYPE);
         }
         for (Map.Entry<String, String> entry : attributes.userMetadata().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())

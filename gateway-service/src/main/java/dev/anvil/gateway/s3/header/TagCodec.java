@@ -3,7 +3,7 @@ package dev.anvil.gateway.s3.header;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
@@ -37,7 +37,7 @@ public final class TagCodec {
         if (INVALID_ESCAPE.matcher(field).find()) {
             throw invalidEncoding(field);
         }
-        List<Tag> tags = Parameters.parse(field).all().stream()
+        List<Tag> tags = QueryParameters.parse(field).all().stream()
                 .map(pair -> new Tag(pair.name(), pair.value()))
                 .sorted(Comparator.comparing(Tag::key))
                 .toList();

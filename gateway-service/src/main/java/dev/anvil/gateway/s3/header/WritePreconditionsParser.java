@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3.header;
 
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.RequestHeaders;
@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
 public final class WritePreconditionsParser {
     private WritePreconditionsParser() {}
 
-    public static Preconditions ofPut(RequestHeaders headers) {
-        return new Preconditions(
+    public static WritePreconditions ofPut(RequestHeaders headers) {
+        return new WritePreconditions(
                 tag(headers, "if-match"), tag(headers, "if-none-match"), null, unmodifiedSince(headers), null);
     }
 
-    public static Preconditions ofDelete(RequestHeaders headers) {
-        Preconditions conditions = ofDeletion(
+    public static WritePreconditions ofDelete(RequestHeaders headers) {
+        WritePreconditions conditions = ofDeletion(
                 headers.get("if-match"),
                 headers.get("x-amz-if-match-last-modified-time"),
                 headers.get("x-amz-if-match-size"));
         Instant since = unmodifiedSince(headers);
         Instant modified = conditions.ifUnmodifiedSince();
-        return new Preconditions(
+        return new WritePreconditions(
                 conditions.ifMatch(),
                 null,
                 null,
@@ -37,9 +37,11 @@ public final class WritePreconditionsParser {
     }
 
     /** Parses the conditions of a deletion that is listed in a document. */
-    public static Preconditions ofDeletion(@Nullable String tag, @Nullable String modified, @Nullable String size) {
+    public static WritePreconditions ofDeletion(
+            @Nullable String tag, @Nullable String modified, @Nullable String size) {
         Instant instant = modified == null ? null : instant(modified);
-        return new Preconditions(tag == null ? null : EntityTagParser.unquote(tag), null, null, instant, number(size));
+        return new WritePreconditions(
+                tag == null ? null : EntityTagParser.unquote(tag), null, null, instant, number(size));
     }
 
     private static @Nullable String tag(RequestHeaders headers, String name) {

@@ -2,9 +2,9 @@ package dev.anvil.gateway.s3.lock;
 
 import static dev.anvil.s3.error.S3ErrorException.invalidArgument;
 
+import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
-import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.header.HttpDates;
@@ -31,7 +31,7 @@ public final class ObjectLockHeaders {
     private ObjectLockHeaders() {}
 
     /** Returns the lock of a new object, as specified by the request or else by the bucket. */
-    public static VersionProtection of(RequestHeaders headers, Bucket bucket, Instant now) {
+    public static ObjectLockAndEncryption of(RequestHeaders headers, Bucket bucket, Instant now) {
         Optional<Retention> requestedRetention = retention(headers, now);
         @Nullable
         Boolean legalHold =
@@ -40,14 +40,14 @@ public final class ObjectLockHeaders {
         Optional<BucketObjectLock> lock =
                 lockRequested ? Optional.of(BucketObjectLock.require(bucket)) : BucketObjectLock.of(bucket);
         if (lock.isEmpty()) {
-            return VersionProtection.NONE;
+            return ObjectLockAndEncryption.NONE;
         }
         // Of a replica, the retention may have been removed.
         Optional<Retention> defaultRetention =
                 ReplicaHeaders.areIn(headers) && headers.contains(ReplicaHeaders.RETENTION_CHANGED)
                         ? Optional.empty()
                         : lock.get().retention(now);
-        return new VersionProtection(
+        return new ObjectLockAndEncryption(
                 requestedRetention.or(() -> defaultRetention).orElse(null), legalHold, null);
     }
 
@@ -106,7 +106,7 @@ public final class ObjectLockHeaders {
         return headers.first(BYPASS).filter("true"::equalsIgnoreCase).isPresent();
     }
 
-    public static S3Response addTo(S3Response response, VersionProtection protection) {
+    public static S3Response addTo(S3Response response, ObjectLockAndEncryption protection) {
         Retention retention = protection.retention();
         S3Response result = retention == null
                 ? response

@@ -3,7 +3,7 @@ package dev.anvil.gateway.s3.logging;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.admission.QuotaGuard;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.body.BlockPool;
+import dev.anvil.gateway.body.BodyBufferPool;
 import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.catalogue.Tenant;
@@ -18,9 +18,9 @@ import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.Parameters;
+import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
-import dev.anvil.signature.PayloadVerification;
+import dev.anvil.signature.PayloadSigningMode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.ByteArrayInputStream;
@@ -56,7 +56,7 @@ final class AccessLogDelivery implements AutoCloseable {
     private final TenantSource tenants;
     private final QuotaGuard quotas;
     private final HandlerTable handlers;
-    private final BlockPool blocks;
+    private final BodyBufferPool blocks;
     private final InstantSource clock;
 
     AccessLogDelivery(
@@ -66,7 +66,7 @@ final class AccessLogDelivery implements AutoCloseable {
             TenantSource tenants,
             QuotaGuard quotas,
             HandlerTable handlers,
-            BlockPool blocks,
+            BodyBufferPool blocks,
             InstantSource clock) {
         this.logs = logs;
         this.buckets = buckets;
@@ -150,14 +150,14 @@ final class AccessLogDelivery implements AutoCloseable {
         RequestHeaders headers = RequestHeaders.of(Map.of(
                 "content-length", List.of(Integer.toString(records.length)), "content-type", List.of("text/plain")));
         try (HttpRequestBody body = new HttpRequestBody(
-                () -> new ByteArrayInputStream(records), headers, new PayloadVerification.Unsigned(), blocks)) {
+                () -> new ByteArrayInputStream(records), headers, new PayloadSigningMode.Unsigned(), blocks)) {
             S3RequestContext context = new S3RequestContext(
                     "access-log",
                     now,
                     S3Operation.PUT_OBJECT,
                     new RequestOrigin("https", "", "", "", target.region(), false),
                     headers,
-                    Parameters.NONE,
+                    QueryParameters.NONE,
                     new Caller.Anonymous(),
                     body);
             var _ = handlers.find(S3Operation.PUT_OBJECT)

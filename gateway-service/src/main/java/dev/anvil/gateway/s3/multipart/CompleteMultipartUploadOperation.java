@@ -3,7 +3,7 @@ package dev.anvil.gateway.s3.multipart;
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
 import dev.anvil.catalogue.CommittedVersion;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.listing.Upload;
@@ -21,7 +21,7 @@ import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
-import dev.anvil.gateway.s3.header.OriginalVersionParser;
+import dev.anvil.gateway.s3.header.ReplicaSourceVersionParser;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.object.ObjectResponseHeaders;
 import dev.anvil.model.VersionId;
@@ -62,7 +62,7 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
 
     private S3Response complete(S3Request.OfObject request) {
         S3RequestContext context = request.context();
-        Preconditions conditions = WritePreconditionsParser.ofPut(context.headers());
+        WritePreconditions conditions = WritePreconditionsParser.ofPut(context.headers());
         List<StoredChecksum> checksums = ChecksumCodec.of(context.headers());
         OptionalLong size = CompleteUploadChecksumValidator.size(context.headers());
         List<CompletedPart> parts = context.body()
@@ -88,7 +88,7 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
                         checksums,
                         size,
                         context.appId(),
-                        OriginalVersionParser.parseTime(context))));
+                        ReplicaSourceVersionParser.parseTime(context))));
         return ObjectEncryptionKeyResolver.addTo(S3Response.ok(), encryption, context.headers())
                 .header("x-amz-version-id", ObjectResponseHeaders.versionId(committed))
                 .xml(xml -> write(xml, request, committed));

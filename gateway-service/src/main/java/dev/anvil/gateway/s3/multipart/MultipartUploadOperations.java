@@ -3,7 +3,7 @@ package dev.anvil.gateway.s3.multipart;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
-import dev.anvil.catalogue.OriginalVersion;
+import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.bucket.Bucket;
@@ -32,7 +32,7 @@ import dev.anvil.gateway.s3.header.NumberParameter;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
 import dev.anvil.gateway.s3.listing.ListingKeyEncoder;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
-import dev.anvil.gateway.s3.object.VersionOrigin;
+import dev.anvil.gateway.s3.object.ReplicaOrImportOrigin;
 import dev.anvil.model.Checksum;
 import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
@@ -48,14 +48,14 @@ final class MultipartUploadOperations implements S3OperationProvider {
     private final StaleBucketRetry bucketRetry;
     private final ObjectEncryptionKeyResolver keys;
     private final RequestedAclResolver acls;
-    private final VersionOrigin.Parser origins;
+    private final ReplicaOrImportOrigin.Parser origins;
 
     MultipartUploadOperations(
             UploadCatalogue uploads,
             StaleBucketRetry bucketRetry,
             ObjectEncryptionKeyResolver keys,
             RequestedAclResolver acls,
-            VersionOrigin.Parser origins) {
+            ReplicaOrImportOrigin.Parser origins) {
         this.uploads = uploads;
         this.bucketRetry = bucketRetry;
         this.keys = keys;
@@ -77,14 +77,14 @@ final class MultipartUploadOperations implements S3OperationProvider {
         S3RequestContext context = request.context();
         Optional<Encryption> encryption =
                 keys.forNewObject(context.headers(), request.bucket()).map(NewObjectDataKey::encryption);
-        VersionOrigin origin = origins.parse(request);
+        ReplicaOrImportOrigin origin = origins.parse(request);
         ObjectAttributes attributes = origin.addTo(ObjectMetadataHeaders.of(context.headers())
                 .with(ObjectLockHeaders.of(context.headers(), request.bucket(), context.received())
                         .with(encryption.orElse(null)))
                 .withAcl(acls.ofNewObject(context, request.bucket())));
         UploadChecksumType checksum = UploadChecksumType.of(context.headers());
         UnsupportedHeaderCheck.require(context.headers());
-        OriginalVersion original = origin.requireNew(attributes);
+        ReplicaSourceVersion original = origin.requireNew(attributes);
         Upload upload = bucketRetry.call(
                 request.bucket(),
                 bucket -> uploads.create(new NewUpload(

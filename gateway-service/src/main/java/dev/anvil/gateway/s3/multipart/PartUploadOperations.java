@@ -22,7 +22,7 @@ import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.CopySourceRangeParser;
-import dev.anvil.gateway.s3.header.UploadHeaders;
+import dev.anvil.gateway.s3.header.UploadHeaderValidator;
 import dev.anvil.gateway.s3.object.CopySourceLookup;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.Checksum.Algorithm;
@@ -72,7 +72,7 @@ final class PartUploadOperations implements S3OperationProvider {
     private S3Response upload(S3Request.OfObject request) throws IOException {
         S3RequestContext context = request.context();
         int number = UploadParameters.partNumber(context);
-        UploadHeaders.requireLength(context.headers(), context.body());
+        UploadHeaderValidator.requireLength(context.headers(), context.body());
         Upload upload = find(request);
         Set<Algorithm> checksums = checksums(upload, context);
         Optional<NewObjectDataKey> dataKey = keys.forPart(context.headers(), upload);
@@ -125,7 +125,7 @@ final class PartUploadOperations implements S3OperationProvider {
         CopySourceLookup.Source source = sources.find(request, CopySourceRangeParser.selection(context.headers()));
         ByteRange range =
                 CopySourceRangeParser.of(context.headers(), source.version().size());
-        UploadHeaders.requireCopyable(range.length());
+        UploadHeaderValidator.requireCopyable(range.length());
         Optional<DataKey> sourceKey = keys.toCopy(context.headers(), source.version());
         Optional<NewObjectDataKey> targetKey = keys.forPart(context.headers(), upload);
         Algorithm algorithm = upload.checksumAlgorithm();

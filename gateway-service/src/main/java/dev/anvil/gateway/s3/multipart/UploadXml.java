@@ -1,6 +1,6 @@
 package dev.anvil.gateway.s3.multipart;
 
-import dev.anvil.catalogue.attribute.ObjectHeader;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.gateway.acl.Acl;
@@ -22,7 +22,7 @@ final class UploadXml {
         Grantee.User owner = acl == null ? BucketAccessControl.owner(bucket) : acl.owner();
         user(xml, "Initiator", owner);
         user(xml, "Owner", owner);
-        String storageClass = upload.attributes().header(ObjectHeader.STORAGE_CLASS);
+        String storageClass = upload.attributes().header(StoredHttpHeader.STORAGE_CLASS);
         xml.element("StorageClass", storageClass == null ? ObjectMetadataHeaders.STANDARD : storageClass);
     }
 

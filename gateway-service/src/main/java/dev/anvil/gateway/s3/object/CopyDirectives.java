@@ -1,7 +1,7 @@
 package dev.anvil.gateway.s3.object;
 
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectHeader;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
 import dev.anvil.s3.error.S3ErrorException;
@@ -37,13 +37,13 @@ record CopyDirectives(
         return replaceMetadata
                 || replaceTags
                 || setsStorageClass
-                || requested.header(ObjectHeader.WEBSITE_REDIRECT) != null;
+                || requested.header(StoredHttpHeader.WEBSITE_REDIRECT) != null;
     }
 
     ObjectAttributes attributes(ObjectAttributes source) {
         ObjectAttributes metadata = replaceMetadata ? requested : source;
-        Map<ObjectHeader, String> headers = new EnumMap<>(ObjectHeader.class);
-        for (ObjectHeader header : ObjectHeader.values()) {
+        Map<StoredHttpHeader, String> headers = new EnumMap<>(StoredHttpHeader.class);
+        for (StoredHttpHeader header : StoredHttpHeader.values()) {
             String value = switch (header) {
                 case WEBSITE_REDIRECT, STORAGE_CLASS -> requested.header(header);
                 case REPLICATION_STATUS -> null;

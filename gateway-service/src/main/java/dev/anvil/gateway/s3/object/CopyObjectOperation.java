@@ -3,8 +3,8 @@ package dev.anvil.gateway.s3.object;
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.OriginalVersion;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.bucket.Bucket;
@@ -19,8 +19,8 @@ import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.CopySource;
-import dev.anvil.gateway.s3.header.OriginalVersionParser;
-import dev.anvil.gateway.s3.header.UploadHeaders;
+import dev.anvil.gateway.s3.header.ReplicaSourceVersionParser;
+import dev.anvil.gateway.s3.header.UploadHeaderValidator;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
 import dev.anvil.model.ETag;
@@ -41,14 +41,14 @@ final class CopyObjectOperation implements S3OperationProvider {
     private static final int MAX_ATTEMPTS = 5;
 
     private final CopySourceLookup sources;
-    private final ObjectCopying copying;
+    private final ServerSideObjectCopier copying;
     private final InstantSource clock;
     private final RequestedAclResolver acls;
     private final StoredReplicaUpdater storedReplicas;
 
     CopyObjectOperation(
             CopySourceLookup sources,
-            ObjectCopying copying,
+            ServerSideObjectCopier copying,
             InstantSource clock,
             RequestedAclResolver acls,
             StoredReplicaUpdater storedReplicas) {
@@ -67,16 +67,16 @@ final class CopyObjectOperation implements S3OperationProvider {
     private S3Response copy(S3Request.OfObject request) throws IOException {
         S3RequestContext context = request.context();
         CopyDirectives directives = CopyDirectives.of(context.headers());
-        OriginalVersion original = OriginalVersionParser.parse(context);
+        ReplicaSourceVersion original = ReplicaSourceVersionParser.parse(context);
         if (original != null) {
             return changeSettings(request, directives, original);
         }
         boolean checksumRequested =
-                ObjectCopying.requestedChecksum(context.headers()).isPresent();
-        Preconditions conditions = WritePreconditionsParser.ofPut(context.headers());
+                ServerSideObjectCopier.requestedChecksum(context.headers()).isPresent();
+        WritePreconditions conditions = WritePreconditionsParser.ofPut(context.headers());
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             CopySourceLookup.Source source = sources.find(request, null);
-            UploadHeaders.requireCopyable(source.version().size());
+            UploadHeaderValidator.requireCopyable(source.version().size());
             if (!directives.replaceTags()) {
                 sources.requireCopyOfTags(request, source);
             }
@@ -92,7 +92,8 @@ final class CopyObjectOperation implements S3OperationProvider {
     }
 
     /** MinIO copies the replica of an object onto itself after its tags or its object lock have changed. */
-    private S3Response changeSettings(S3Request.OfObject request, CopyDirectives directives, OriginalVersion original) {
+    private S3Response changeSettings(
+            S3Request.OfObject request, CopyDirectives directives, ReplicaSourceVersion original) {
         S3RequestContext context = request.context();
         CopySource source = CopySource.of(context.headers());
         if (!source.bucket().equals(request.bucket().name()) || !source.key().equals(request.key())) {
@@ -103,7 +104,7 @@ final class CopyObjectOperation implements S3OperationProvider {
         ObjectAttributes attributes = directives
                 .requested()
                 .with(ObjectLockHeaders.of(context.headers(), request.bucket(), context.received()))
-                .with(OriginalVersionParser.parseSettingTimes(context));
+                .with(ReplicaSourceVersionParser.parseSettingTimes(context));
         UnsupportedHeaderCheck.require(context.headers());
         ObjectVersion changed = storedReplicas.changeSettings(request, original, attributes);
         return S3Response.ok().xml(xml -> write(xml, changed.modified(), changed.etag(), changed.checksums()));
@@ -114,7 +115,7 @@ final class CopyObjectOperation implements S3OperationProvider {
             S3Request.OfObject request,
             CopySourceLookup.Source source,
             CopyDirectives directives,
-            Preconditions conditions)
+            WritePreconditions conditions)
             throws IOException {
         S3RequestContext context = request.context();
         ObjectVersion sourceVersion = source.version();
@@ -122,8 +123,8 @@ final class CopyObjectOperation implements S3OperationProvider {
                 .attributes(sourceVersion.attributes())
                 .with(ObjectLockHeaders.of(context.headers(), request.bucket(), clock.instant()))
                 .withAcl(acls.ofNewObject(context, request.bucket()));
-        ObjectCopying.Target target =
-                new ObjectCopying.Target(request.bucket(), request.key(), attributes, conditions, context.appId());
+        ServerSideObjectCopier.Target target = new ServerSideObjectCopier.Target(
+                request.bucket(), request.key(), attributes, conditions, context.appId());
         return copying.copy(context.headers(), source, target)
                 .map(copied -> ObjectEncryptionKeyResolver.addTo(
                                 ObjectResponseHeaders.written(copied.committed()),

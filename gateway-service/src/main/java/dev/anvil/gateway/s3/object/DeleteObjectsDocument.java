@@ -2,7 +2,7 @@ package dev.anvil.gateway.s3.object;
 
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectCatalogue;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.gateway.s3.header.VersionParameter;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.model.ObjectKey;
@@ -50,7 +50,7 @@ record DeleteObjectsDocument(boolean quiet, List<DeletionRequest> deletions) {
                 .filter(text -> !text.isEmpty())
                 .map(VersionParameter::parse)
                 .orElse(null);
-        Preconditions conditions = WritePreconditionsParser.ofDeletion(
+        WritePreconditions conditions = WritePreconditionsParser.ofDeletion(
                 object.text("ETag").orElse(null),
                 object.text("LastModifiedTime").orElse(null),
                 object.text("Size").orElse(null));

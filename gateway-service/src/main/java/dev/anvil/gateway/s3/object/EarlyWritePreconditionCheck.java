@@ -2,7 +2,7 @@ package dev.anvil.gateway.s3.object;
 
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.model.ObjectKey;
@@ -28,7 +28,7 @@ final class EarlyWritePreconditionCheck {
     }
 
     /** Throws the same error as the commit would. Without conditions the catalogue is not called. */
-    void require(Bucket bucket, ObjectKey key, Preconditions conditions) {
+    void require(Bucket bucket, ObjectKey key, WritePreconditions conditions) {
         String match = conditions.ifMatch();
         String noneMatch = conditions.ifNoneMatch();
         Instant unmodifiedSince = conditions.ifUnmodifiedSince();

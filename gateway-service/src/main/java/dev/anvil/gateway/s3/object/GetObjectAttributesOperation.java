@@ -4,7 +4,7 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.attribute.ObjectHeader;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
@@ -116,7 +116,7 @@ final class GetObjectAttributesOperation implements S3OperationProvider {
             page.write(xml, version, parts);
         }
         if (attributes.contains(Attribute.STORAGE_CLASS)) {
-            String storageClass = version.attributes().header(ObjectHeader.STORAGE_CLASS);
+            String storageClass = version.attributes().header(StoredHttpHeader.STORAGE_CLASS);
             xml.element("StorageClass", storageClass == null ? ObjectMetadataHeaders.STANDARD : storageClass);
         }
         if (attributes.contains(Attribute.OBJECT_SIZE)) {

@@ -8,7 +8,7 @@ import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionResult;
 import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCatalogue;
-import dev.anvil.catalogue.OriginalVersion;
+import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.gateway.s3.BatchObjectKeyAuthorizer;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
@@ -21,7 +21,7 @@ import dev.anvil.gateway.s3.ServiceFailureToS3ErrorConverter;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
-import dev.anvil.gateway.s3.header.OriginalVersionParser;
+import dev.anvil.gateway.s3.header.ReplicaSourceVersionParser;
 import dev.anvil.gateway.s3.header.VersionParameter;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
@@ -68,7 +68,7 @@ final class ObjectDeletionOperations implements S3OperationProvider {
         if (isReplica) {
             StoredReplicaUpdater.requireVersioning(request.bucket());
         }
-        @Nullable OriginalVersion original = isReplica ? OriginalVersionParser.parse(context) : null;
+        @Nullable ReplicaSourceVersion original = isReplica ? ReplicaSourceVersionParser.parse(context) : null;
         if (original != null
                 && original.id().isNull()
                 && !access.mayDeleteVersions(context, request.bucket(), request.key())) {

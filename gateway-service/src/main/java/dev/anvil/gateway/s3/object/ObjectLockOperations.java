@@ -5,8 +5,8 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
 import dev.anvil.catalogue.attribute.Retention;
-import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
@@ -128,7 +128,7 @@ final class ObjectLockOperations implements S3OperationProvider {
         return change(request, new ObjectLockChange.LegalHoldChange(on));
     }
 
-    private VersionProtection protection(S3Request.OfObject request) {
+    private ObjectLockAndEncryption protection(S3Request.OfObject request) {
         ObjectVersion version = lookup.find(
                 request.bucket(),
                 request.key(),

@@ -5,9 +5,9 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.OriginalVersion;
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.gateway.content.ContentWriter;
@@ -26,7 +26,7 @@ import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ExpirationHeader;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
-import dev.anvil.gateway.s3.header.UploadHeaders;
+import dev.anvil.gateway.s3.header.UploadHeaderValidator;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
 import dev.anvil.model.Checksum.Algorithm;
@@ -48,7 +48,7 @@ final class PutObjectOperation implements S3OperationProvider {
     private final InstantSource clock;
     private final RequestedAclResolver acls;
     private final EarlyWritePreconditionCheck earlyPreconditions;
-    private final VersionOrigin.Parser origins;
+    private final ReplicaOrImportOrigin.Parser origins;
     private final ArchiveExtraction archives;
 
     PutObjectOperation(
@@ -58,7 +58,7 @@ final class PutObjectOperation implements S3OperationProvider {
             StaleBucketRetry bucketRetry,
             InstantSource clock,
             RequestedAclResolver acls,
-            VersionOrigin.Parser origins,
+            ReplicaOrImportOrigin.Parser origins,
             ArchiveExtraction archives) {
         this.contents = contents;
         this.keys = keys;
@@ -78,21 +78,21 @@ final class PutObjectOperation implements S3OperationProvider {
 
     private S3Response put(S3Request.OfObject request) throws IOException {
         S3RequestContext context = request.context();
-        UploadHeaders.requireLength(context.headers(), context.body());
+        UploadHeaderValidator.requireLength(context.headers(), context.body());
         if (ArchiveExtraction.isRequested(context.headers())) {
             return archives.extract(request);
         }
         Optional<NewObjectDataKey> dataKey = keys.forNewObject(context.headers(), request.bucket());
         Optional<Encryption> encryption = dataKey.map(NewObjectDataKey::encryption);
-        VersionOrigin origin = origins.parse(request);
+        ReplicaOrImportOrigin origin = origins.parse(request);
         ObjectAttributes attributes = origin.addTo(ObjectMetadataHeaders.of(context.headers())
                 .with(ObjectLockHeaders.of(context.headers(), request.bucket(), clock.instant())
                         .with(encryption.orElse(null)))
                 .withAcl(acls.ofNewObject(context, request.bucket())));
-        Preconditions conditions = WritePreconditionsParser.ofPut(context.headers());
-        Set<Algorithm> checksums = UploadHeaders.checksums(context.body());
+        WritePreconditions conditions = WritePreconditionsParser.ofPut(context.headers());
+        Set<Algorithm> checksums = UploadHeaderValidator.checksums(context.body());
         UnsupportedHeaderCheck.require(context.headers());
-        OriginalVersion original = origin.requireNew(attributes);
+        ReplicaSourceVersion original = origin.requireNew(attributes);
         earlyPreconditions.require(request.bucket(), request.key(), conditions);
         UncommittedContent content = contents.write(context.body().open(checksums), dataKey.orElse(null))
                 .toStoredContent(checksums);

@@ -2,18 +2,18 @@ package dev.anvil.gateway.s3.object;
 
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.OriginalVersion;
+import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.VersionProtection;
+import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.gateway.content.ContentReader;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.header.OriginalVersionParser;
+import dev.anvil.gateway.s3.header.ReplicaSourceVersionParser;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ObjectKey;
@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
  * changed, or after a crash.
  */
 @Component
-public final class StoredReplicaUpdater implements VersionOrigin.Parser {
+public final class StoredReplicaUpdater implements ReplicaOrImportOrigin.Parser {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
     private final ContentReader reader;
@@ -49,18 +49,18 @@ public final class StoredReplicaUpdater implements VersionOrigin.Parser {
     }
 
     @Override
-    public VersionOrigin parse(S3Request.OfObject request) {
-        AttributeChangeTimes times = OriginalVersionParser.parseSettingTimes(request.context());
-        OriginalVersion original = OriginalVersionParser.parse(request.context());
+    public ReplicaOrImportOrigin parse(S3Request.OfObject request) {
+        AttributeChangeTimes times = ReplicaSourceVersionParser.parseSettingTimes(request.context());
+        ReplicaSourceVersion original = ReplicaSourceVersionParser.parse(request.context());
         boolean settingsOnly = ReplicaHeaders.areOfSettings(request.context().headers());
-        return new VersionOrigin() {
+        return new ReplicaOrImportOrigin() {
             @Override
             public ObjectAttributes addTo(ObjectAttributes attributes) {
                 return attributes.with(times);
             }
 
             @Override
-            public @Nullable OriginalVersion requireNew(ObjectAttributes attributes) {
+            public @Nullable ReplicaSourceVersion requireNew(ObjectAttributes attributes) {
                 return StoredReplicaUpdater.this.requireNew(request, original, attributes, settingsOnly);
             }
         };
@@ -74,9 +74,9 @@ public final class StoredReplicaUpdater implements VersionOrigin.Parser {
      * @param settingsOnly whether the replica is not needed if the version no longer exists here
      * @return the original to commit the replica with
      */
-    private @Nullable OriginalVersion requireNew(
+    private @Nullable ReplicaSourceVersion requireNew(
             S3Request.OfObject request,
-            @Nullable OriginalVersion original,
+            @Nullable ReplicaSourceVersion original,
             ObjectAttributes attributes,
             boolean settingsOnly) {
         if (original == null) {
@@ -103,7 +103,7 @@ public final class StoredReplicaUpdater implements VersionOrigin.Parser {
         if (stored.get() instanceof ObjectVersion version && isOriginal(original, version)) {
             merge(request, version, settings(request.context().headers(), attributes, version.attributes()));
             if (!reader.isAvailable(version) || (!settingsOnly && reader.isLost(version))) {
-                return new OriginalVersion(
+                return new ReplicaSourceVersion(
                         original.id(),
                         original.modified(),
                         false,
@@ -138,7 +138,8 @@ public final class StoredReplicaUpdater implements VersionOrigin.Parser {
      *
      * @return the stored replica
      */
-    ObjectVersion changeSettings(S3Request.OfObject request, OriginalVersion original, ObjectAttributes attributes) {
+    ObjectVersion changeSettings(
+            S3Request.OfObject request, ReplicaSourceVersion original, ObjectAttributes attributes) {
         requireVersioning(request.bucket(), original);
         ResolvedVersion stored = bucketRetry
                 .call(request.bucket(), bucket -> find(bucket.id(), request.key(), original))
@@ -151,7 +152,7 @@ public final class StoredReplicaUpdater implements VersionOrigin.Parser {
     }
 
     /** A bucket that never had versioning accepts replicas without a version id, and keeps the newest one. */
-    private static void requireVersioning(Bucket bucket, OriginalVersion original) {
+    private static void requireVersioning(Bucket bucket, ReplicaSourceVersion original) {
         if (bucket.versioning() != Versioning.OFF || !original.id().equals(VersionId.NULL)) {
             requireVersioning(bucket);
         }
@@ -166,7 +167,7 @@ public final class StoredReplicaUpdater implements VersionOrigin.Parser {
     }
 
     /** All versions from before versioning have the same id. The newest of them is kept. */
-    private static boolean isReplacedBy(OriginalVersion original, ResolvedVersion stored) {
+    private static boolean isReplacedBy(ReplicaSourceVersion original, ResolvedVersion stored) {
         Instant modified = original.modified();
         return original.id().equals(VersionId.NULL)
                 && modified != null
@@ -174,14 +175,14 @@ public final class StoredReplicaUpdater implements VersionOrigin.Parser {
     }
 
     /** An older object from before versioning does not change the settings of the newer one. */
-    private static boolean isOriginal(OriginalVersion original, ObjectVersion stored) {
+    private static boolean isOriginal(ReplicaSourceVersion original, ObjectVersion stored) {
         Instant modified = original.modified();
         return !original.id().equals(VersionId.NULL)
                 || modified == null
                 || stored.modified().equals(modified);
     }
 
-    private Optional<ResolvedVersion> find(BucketId bucket, ObjectKey key, OriginalVersion original) {
+    private Optional<ResolvedVersion> find(BucketId bucket, ObjectKey key, ReplicaSourceVersion original) {
         try {
             return Optional.of(objects.lookUp(bucket, key, original.id(), ByteSelection.ALL));
         } catch (ServiceFailure e) {
@@ -203,7 +204,7 @@ public final class StoredReplicaUpdater implements VersionOrigin.Parser {
         boolean legalHold = replica.protection().legalHold() != null;
         return ObjectAttributes.NONE
                 .withTags((tags ? replica : stored).tags())
-                .with(new VersionProtection(
+                .with(new ObjectLockAndEncryption(
                         (retention ? replica : stored).protection().retention(),
                         (legalHold ? replica : stored).protection().legalHold(),
                         null))

@@ -3,7 +3,7 @@ package dev.anvil.gateway.s3.select;
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.gateway.admission.RequestAdmission;
+import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.content.ContentReader;
@@ -36,7 +36,7 @@ import org.springframework.stereotype.Component;
  * Serves SelectObjectContent.
  *
  * <p>Queries need much CPU and, depending on the object, as much memory as many other requests. The number of
- * concurrent queries is therefore limited, and each takes several places of the {@link RequestAdmission}.
+ * concurrent queries is therefore limited, and each takes several places of the {@link FairRequestMemoryLimiter}.
  */
 @Component
 final class SelectObjectContentOperation implements S3OperationProvider {
@@ -45,11 +45,14 @@ final class SelectObjectContentOperation implements S3OperationProvider {
     private final ObjectLookup lookup;
     private final ContentReader contents;
     private final ObjectEncryptionKeyResolver keys;
-    private final RequestAdmission requests;
+    private final FairRequestMemoryLimiter requests;
     private final SelectQueryLimiter queries = new SelectQueryLimiter(maxQueries(), ADMISSION_TIMEOUT);
 
     SelectObjectContentOperation(
-            ObjectLookup lookup, ContentReader contents, ObjectEncryptionKeyResolver keys, RequestAdmission requests) {
+            ObjectLookup lookup,
+            ContentReader contents,
+            ObjectEncryptionKeyResolver keys,
+            FairRequestMemoryLimiter requests) {
         this.requests = requests;
         this.lookup = lookup;
         this.contents = contents;
@@ -79,10 +82,10 @@ final class SelectObjectContentOperation implements S3OperationProvider {
                 context.headers());
         return response.stream(S3Response.UNKNOWN_LENGTH, out -> {
             try (SelectQueryLimiter.Place _ = queries.enter(caller.tenant().id());
-                    RequestAdmission.Place _ = requests.enterWhenFree(
+                    FairRequestMemoryLimiter.Place _ = requests.enterWhenFree(
                             caller.id(),
                             requests.transfer(SlowTransferDetector.Connection.NONE),
-                            RequestAdmission.QUERY)) {
+                            FairRequestMemoryLimiter.QUERY)) {
                 PlatformThreadQueryRunner.run(() -> {
                     // Not earlier, because a parsed query may need much more memory than its text.
                     Query query = Query.parse(select.expression(), context.received());

@@ -5,7 +5,7 @@ import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
-import dev.anvil.model.CatalogueStamp;
+import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.message.UuidBytes;
@@ -36,7 +36,7 @@ final class DriveConnection {
     private final HostPort address;
     private final ManagedChannel channel;
     private final DriveMethodDescriptors methods;
-    private final Supplier<Optional<CatalogueStamp>> catalogue;
+    private final Supplier<Optional<CatalogueIdAndEpoch>> catalogue;
     private final DriveCircuitBreaker circuitBreaker;
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable DriveWriteStream stream;
@@ -47,7 +47,7 @@ final class DriveConnection {
             HostPort address,
             ManagedChannel channel,
             DriveMethodDescriptors methods,
-            Supplier<Optional<CatalogueStamp>> catalogue) {
+            Supplier<Optional<CatalogueIdAndEpoch>> catalogue) {
         this.drive = drive;
         this.address = address;
         this.channel = channel;
@@ -116,7 +116,7 @@ final class DriveConnection {
                 DeleteShardsRequest.Builder request = DeleteShardsRequest.newBuilder()
                         .setDriveId(drive.toString())
                         .setReason(message(reason))
-                        .setCatalogue(CatalogueStampProtoConverter.message(catalogue.get()));
+                        .setCatalogue(CatalogueIdAndEpochProtoConverter.message(catalogue.get()));
                 for (ShardId shard : shards.subList(from, Math.min(shards.size(), from + MAX_DELETES))) {
                     request.addShardIds(UuidBytes.of(shard.value()));
                 }

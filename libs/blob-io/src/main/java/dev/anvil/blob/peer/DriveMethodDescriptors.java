@@ -8,8 +8,8 @@ import io.grpc.MethodDescriptor;
 
 /** The gRPC methods of the contract, with marshallers that do not copy data into protobuf objects. */
 record DriveMethodDescriptors(
-        MethodDescriptor<OutgoingFrame, WriteAnswer> writeShards,
-        MethodDescriptor<ReadShardRequest, IncomingUnit> readShard) {
+        MethodDescriptor<OutgoingShardWriteFrame, WriteAnswer> writeShards,
+        MethodDescriptor<ReadShardRequest, IncomingShardUnit> readShard) {
 
     /**
      * @param local whether messages are passed within this process without serialization: then units for the drive must
@@ -19,9 +19,9 @@ record DriveMethodDescriptors(
         var write = ShardServiceGrpc.getWriteShardsMethod();
         var read = ShardServiceGrpc.getReadShardMethod();
         return new DriveMethodDescriptors(
-                write.toBuilder(new OutgoingFrameMarshaller(local), write.getResponseMarshaller())
+                write.toBuilder(new OutgoingShardWriteFrameMarshaller(local), write.getResponseMarshaller())
                         .build(),
-                read.toBuilder(read.getRequestMarshaller(), new IncomingUnitMarshaller(buffers, local))
+                read.toBuilder(read.getRequestMarshaller(), new IncomingShardUnitMarshaller(buffers, local))
                         .build());
     }
 }

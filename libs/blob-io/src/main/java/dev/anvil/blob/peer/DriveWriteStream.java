@@ -2,7 +2,7 @@ package dev.anvil.blob.peer;
 
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
-import dev.anvil.model.CatalogueStamp;
+import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.v1.WriteAnswer;
@@ -43,7 +43,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     static final CallOptions OPTIONS = CallOptions.DEFAULT.withOnReadyThreshold(BUFFERED_BYTES);
 
     private final DriveId drive;
-    private final Optional<CatalogueStamp> catalogue;
+    private final Optional<CatalogueIdAndEpoch> catalogue;
     private final DriveCircuitBreaker circuitBreaker;
     private final Map<UUID, CompletableFuture<Void>> pending = new ConcurrentHashMap<>();
 
@@ -55,7 +55,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
 
     private final Condition stateChanged = stateLock.newCondition();
 
-    private @Nullable ClientCall<OutgoingFrame, WriteAnswer> call;
+    private @Nullable ClientCall<OutgoingShardWriteFrame, WriteAnswer> call;
     private boolean firstFrame = true;
     private boolean reached;
     private int responsesInBatch;
@@ -68,13 +68,13 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
 
     private volatile @Nullable ShardException closeReason;
 
-    DriveWriteStream(DriveId drive, Optional<CatalogueStamp> catalogue, DriveCircuitBreaker circuitBreaker) {
+    DriveWriteStream(DriveId drive, Optional<CatalogueIdAndEpoch> catalogue, DriveCircuitBreaker circuitBreaker) {
         this.drive = drive;
         this.catalogue = catalogue;
         this.circuitBreaker = circuitBreaker;
     }
 
-    void start(ClientCall<OutgoingFrame, WriteAnswer> newCall) {
+    void start(ClientCall<OutgoingShardWriteFrame, WriteAnswer> newCall) {
         call = newCall;
         newCall.start(this, new Metadata());
         // Responses are small, so a second batch is always requested in advance.
@@ -131,7 +131,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     }
 
     /** Sends a frame when the drive can accept it. */
-    void send(OutgoingFrame frame, Duration timeout) {
+    void send(OutgoingShardWriteFrame frame, Duration timeout) {
         boolean locked = false;
         try {
             locked = sendLock.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -142,7 +142,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
                         "drive " + drive + " did not accept this shard within " + timeout.toMillis() + " ms");
             }
             awaitReady(timeout);
-            send(firstFrame ? frame.with(new OutgoingFrame.Opening(drive.toString(), catalogue)) : frame);
+            send(firstFrame ? frame.with(new OutgoingShardWriteFrame.Opening(drive.toString(), catalogue)) : frame);
             firstFrame = false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -154,7 +154,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         }
     }
 
-    private void send(OutgoingFrame frame) {
+    private void send(OutgoingShardWriteFrame frame) {
         try {
             call().sendMessage(frame);
         } catch (IllegalStateException e) {
@@ -243,7 +243,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         }
     }
 
-    private ClientCall<OutgoingFrame, WriteAnswer> call() {
+    private ClientCall<OutgoingShardWriteFrame, WriteAnswer> call() {
         return Objects.requireNonNull(call, "the stream was not started");
     }
 }

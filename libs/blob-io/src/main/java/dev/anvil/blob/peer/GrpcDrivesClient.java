@@ -9,7 +9,7 @@ import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
 import dev.anvil.blob.ShardWriter;
-import dev.anvil.model.CatalogueStamp;
+import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
@@ -28,7 +28,7 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     private final DriveMethodDescriptors remoteMethods;
     private final DriveMethodDescriptors localMethods;
     private final Duration writeTimeout;
-    private final Supplier<Optional<CatalogueStamp>> catalogue;
+    private final Supplier<Optional<CatalogueIdAndEpoch>> catalogue;
     private final Map<DriveId, DriveConnection> links = new ConcurrentHashMap<>();
 
     /**
@@ -41,7 +41,7 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
             DriveAddresses addresses,
             BlobIoSettings settings,
             BufferPool buffers,
-            Supplier<Optional<CatalogueStamp>> catalogue) {
+            Supplier<Optional<CatalogueIdAndEpoch>> catalogue) {
         this.channels = channels;
         this.addresses = addresses;
         this.catalogue = catalogue;

@@ -5,7 +5,7 @@ import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
-import dev.anvil.model.CatalogueStamp;
+import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.storage.v1.ReadShardRequest;
@@ -17,13 +17,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A call that streams units as they are requested. */
-final class GrpcShardRead extends ClientCall.Listener<IncomingUnit> implements ShardRead {
+final class GrpcShardRead extends ClientCall.Listener<IncomingShardUnit> implements ShardRead {
     private final DriveId drive;
     private final ShardUnitRange range;
-    private final Optional<CatalogueStamp> catalogue;
+    private final Optional<CatalogueIdAndEpoch> catalogue;
     private final Listener listener;
     private final DriveCircuitBreaker circuitBreaker;
-    private @Nullable ClientCall<ReadShardRequest, IncomingUnit> call;
+    private @Nullable ClientCall<ReadShardRequest, IncomingShardUnit> call;
     private int nextStripe;
     private boolean finished;
 
@@ -36,7 +36,7 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingUnit> implements S
     GrpcShardRead(
             DriveId drive,
             ShardUnitRange range,
-            Optional<CatalogueStamp> catalogue,
+            Optional<CatalogueIdAndEpoch> catalogue,
             Listener listener,
             DriveCircuitBreaker circuitBreaker) {
         this.drive = drive;
@@ -47,7 +47,7 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingUnit> implements S
         this.nextStripe = range.firstStripe();
     }
 
-    void start(ClientCall<ReadShardRequest, IncomingUnit> newCall) {
+    void start(ClientCall<ReadShardRequest, IncomingShardUnit> newCall) {
         call = newCall;
         newCall.start(this, new Metadata());
         newCall.sendMessage(ReadShardRequest.newBuilder()
@@ -55,7 +55,7 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingUnit> implements S
                 .setShardId(UuidBytes.of(range.shard().shard().value()))
                 .setFirstStripe(range.firstStripe())
                 .setStripes(range.stripes())
-                .setCatalogue(CatalogueStampProtoConverter.message(catalogue))
+                .setCatalogue(CatalogueIdAndEpochProtoConverter.message(catalogue))
                 .build());
         newCall.halfClose();
     }
@@ -78,7 +78,7 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingUnit> implements S
     }
 
     @Override
-    public void onMessage(IncomingUnit unit) {
+    public void onMessage(IncomingShardUnit unit) {
         if (finished) {
             unit.bytes().release();
         } else if (unit.stripe() != nextStripe) {
@@ -127,7 +127,7 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingUnit> implements S
         listener.onFailure(failure);
     }
 
-    private ClientCall<ReadShardRequest, IncomingUnit> call() {
+    private ClientCall<ReadShardRequest, IncomingShardUnit> call() {
         return Objects.requireNonNull(call, "the read was not started");
     }
 }

@@ -3,8 +3,8 @@ package dev.anvil.blob.peer;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardWriter;
-import dev.anvil.blob.peer.OutgoingFrame.End;
-import dev.anvil.blob.peer.OutgoingFrame.OutgoingUnit;
+import dev.anvil.blob.peer.OutgoingShardWriteFrame.End;
+import dev.anvil.blob.peer.OutgoingShardWriteFrame.OutgoingUnit;
 import dev.anvil.model.ShardId;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -32,14 +32,14 @@ final class GrpcShardWriter implements ShardWriter {
     @Override
     public void append(byte[] array, int offset, int count) {
         requireOpen();
-        stream.send(new OutgoingFrame(null, shard, unit(array, offset, count), new End.None()), timeout);
+        stream.send(new OutgoingShardWriteFrame(null, shard, unit(array, offset, count), new End.None()), timeout);
     }
 
     @Override
     public CompletableFuture<Void> appendAndSeal(byte[] array, int offset, int count) {
         requireOpen();
         OutgoingUnit last = unit(array, offset, count);
-        stream.send(new OutgoingFrame(null, shard, last, new End.Seal(units, length)), timeout);
+        stream.send(new OutgoingShardWriteFrame(null, shard, last, new End.Seal(units, length)), timeout);
         sealing = true;
         return result;
     }
@@ -47,7 +47,7 @@ final class GrpcShardWriter implements ShardWriter {
     @Override
     public CompletableFuture<Void> seal() {
         requireOpen();
-        stream.send(new OutgoingFrame(null, shard, null, new End.Seal(units, length)), timeout);
+        stream.send(new OutgoingShardWriteFrame(null, shard, null, new End.Seal(units, length)), timeout);
         sealing = true;
         return result;
     }
@@ -84,7 +84,7 @@ final class GrpcShardWriter implements ShardWriter {
         // the shard after its timeout.
         Thread.startVirtualThread(() -> {
             try {
-                stream.send(new OutgoingFrame(null, shard, null, new End.Abort()), timeout);
+                stream.send(new OutgoingShardWriteFrame(null, shard, null, new End.Abort()), timeout);
             } catch (ShardException _) {
                 return;
             }

@@ -81,7 +81,7 @@ final class DriveWriteStreamTest {
             public void halfClose() {}
 
             @Override
-            public void sendMessage(OutgoingFrame frame) {}
+            public void sendMessage(OutgoingShardWriteFrame frame) {}
         });
         for (int delivered = 1; delivered <= 3 << 20; delivered++) {
             stream.onMessage(WriteAnswer.getDefaultInstance());

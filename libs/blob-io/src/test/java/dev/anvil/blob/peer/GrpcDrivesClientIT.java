@@ -18,7 +18,7 @@ import dev.anvil.erasure.ErasureCoderFactory;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ByteRange;
-import dev.anvil.model.CatalogueStamp;
+import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
@@ -26,7 +26,7 @@ import dev.anvil.model.ShardPlacement;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ServiceCredential;
+import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.setting.HostPort;
 import io.grpc.Context;
 import java.io.ByteArrayInputStream;
@@ -61,7 +61,7 @@ import org.junit.jupiter.api.Timeout;
 final class GrpcDrivesClientIT {
     private static final RedundancyScheme FOUR_TWO = new RedundancyScheme(4, 2);
     private static final int MEBIBYTE = 1 << 20;
-    private static final CatalogueStamp STAMP = new CatalogueStamp(UUID.randomUUID(), 1);
+    private static final CatalogueIdAndEpoch STAMP = new CatalogueIdAndEpoch(UUID.randomUUID(), 1);
 
     private final List<DriveId> ids = new ArrayList<>();
     private final Map<DriveId, MemoryNode> nodes = new ConcurrentHashMap<>();
@@ -69,7 +69,7 @@ final class GrpcDrivesClientIT {
     private final BufferPool buffers = new BufferPool(32L << 20);
     private final GrpcDrivesClient drives = new GrpcDrivesClient(
             new ServiceChannelFactory(
-                    new ServiceCredential(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
+                    new ClusterSecretProof(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
                     new InProcessServerRegistry(),
                     Optional.empty()),
             drive -> Optional.ofNullable(addresses.get(drive)),
@@ -332,7 +332,7 @@ final class GrpcDrivesClientIT {
         };
         try (GrpcDrivesClient seen = new GrpcDrivesClient(
                 new ServiceChannelFactory(
-                        new ServiceCredential(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
+                        new ClusterSecretProof(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
                         new InProcessServerRegistry(),
                         Optional.empty()),
                 withoutTheFirst,

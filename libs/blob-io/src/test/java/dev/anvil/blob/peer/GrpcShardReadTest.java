@@ -72,11 +72,11 @@ final class GrpcShardReadTest {
      * A call whose channel has just failed: it is closed before its start is complete. It is as strict as gRPC's own
      * calls.
      */
-    private static final class ClosingCall extends ClientCall<ReadShardRequest, IncomingUnit> {
+    private static final class ClosingCall extends ClientCall<ReadShardRequest, IncomingShardUnit> {
         private boolean cancelled;
 
         @Override
-        public void start(Listener<IncomingUnit> listener, Metadata headers) {
+        public void start(Listener<IncomingShardUnit> listener, Metadata headers) {
             listener.onClose(Status.UNAVAILABLE, new Metadata());
         }
 

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.anvil.blob.BufferPool;
-import dev.anvil.blob.peer.OutgoingFrame.End;
-import dev.anvil.blob.peer.OutgoingFrame.OutgoingUnit;
-import dev.anvil.model.CatalogueStamp;
+import dev.anvil.blob.peer.OutgoingShardWriteFrame.End;
+import dev.anvil.blob.peer.OutgoingShardWriteFrame.OutgoingUnit;
+import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.storage.v1.Abort;
@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 final class MarshallersTest {
     private static final ShardId SHARD = ShardId.create(Instant.parse("2026-01-01T00:00:00Z"));
 
-    private final OutgoingFrameMarshaller frames = new OutgoingFrameMarshaller(false);
-    private final IncomingUnitMarshaller units = new IncomingUnitMarshaller(new BufferPool(1 << 20), false);
+    private final OutgoingShardWriteFrameMarshaller frames = new OutgoingShardWriteFrameMarshaller(false);
+    private final IncomingShardUnitMarshaller units = new IncomingShardUnitMarshaller(new BufferPool(1 << 20), false);
 
     @Test
     void framesAreEncodedAsProtobuf() throws IOException {
@@ -61,18 +61,20 @@ final class MarshallersTest {
                 case 1 -> new End.Seal(random.nextInt(1 << 20), random.nextLong(1L << 60));
                 default -> new End.Abort();
             };
-            OutgoingFrame frame = new OutgoingFrame(random.nextBoolean() ? opening() : null, SHARD, unit, end);
+            OutgoingShardWriteFrame frame =
+                    new OutgoingShardWriteFrame(random.nextBoolean() ? opening() : null, SHARD, unit, end);
             assertThat(WriteFrame.parseFrom(drained(frame))).as("seed %d", seed).isEqualTo(expected(frame));
             assertThat(WriteFrame.parseFrom(frames.stream(frame).readAllBytes()))
                     .isEqualTo(expected(frame));
         }
     }
 
-    private static OutgoingFrame.Opening opening() {
-        return new OutgoingFrame.Opening("a drive", Optional.of(new CatalogueStamp(UUID.randomUUID(), 5)));
+    private static OutgoingShardWriteFrame.Opening opening() {
+        return new OutgoingShardWriteFrame.Opening(
+                "a drive", Optional.of(new CatalogueIdAndEpoch(UUID.randomUUID(), 5)));
     }
 
-    private byte[] drained(OutgoingFrame frame) throws IOException {
+    private byte[] drained(OutgoingShardWriteFrame frame) throws IOException {
         InputStream stream = frames.stream(frame);
         int known = stream.available();
         assertThat(stream).isInstanceOf(KnownLength.class);
@@ -82,13 +84,14 @@ final class MarshallersTest {
         return out.toByteArray();
     }
 
-    private static WriteFrame expected(OutgoingFrame frame) {
+    private static WriteFrame expected(OutgoingShardWriteFrame frame) {
         WriteFrame.Builder message =
                 WriteFrame.newBuilder().setShardId(UuidBytes.of(frame.shard().value()));
-        OutgoingFrame.Opening opening = frame.opening();
+        OutgoingShardWriteFrame.Opening opening = frame.opening();
         if (opening != null) {
             message.setDriveId(opening.drive());
-            opening.catalogue().ifPresent(stamp -> message.setCatalogue(CatalogueStampProtoConverter.message(stamp)));
+            opening.catalogue()
+                    .ifPresent(stamp -> message.setCatalogue(CatalogueIdAndEpochProtoConverter.message(stamp)));
         }
         OutgoingUnit unit = frame.unit();
         if (unit != null) {
@@ -131,7 +134,7 @@ final class MarshallersTest {
                                             .build())
                             .build())
                     .build();
-            IncomingUnit unit = units.parse(new ByteArrayInputStream(message.toByteArray()));
+            IncomingShardUnit unit = units.parse(new ByteArrayInputStream(message.toByteArray()));
             assertThat(unit.stripe()).as("seed %d", seed).isEqualTo(message.getStripe());
             assertThat(unit.bytes().view()).isEqualTo(ByteBuffer.wrap(data));
             assertThat(unit.isIntact()).isTrue();
@@ -173,7 +176,7 @@ final class MarshallersTest {
                 .build()
                 .toByteArray());
         LendingStream message = new LendingStream(memory.duplicate());
-        IncomingUnit unit = new IncomingUnitMarshaller(new BufferPool(1 << 20), true).parse(message);
+        IncomingShardUnit unit = new IncomingShardUnitMarshaller(new BufferPool(1 << 20), true).parse(message);
         assertThat(unit.stripe()).isEqualTo(3);
         assertThat(unit.isIntact()).isTrue();
         assertThat(unit.bytes().view()).isEqualTo(ByteBuffer.wrap(data));
@@ -192,7 +195,7 @@ final class MarshallersTest {
                 .build()
                 .toByteArray();
         InputStream message = new LendingStream(ByteBuffer.wrap(Arrays.copyOf(whole, whole.length - 1)));
-        assertThatThrownBy(() -> new IncomingUnitMarshaller(new BufferPool(1 << 20), true).parse(message))
+        assertThatThrownBy(() -> new IncomingShardUnitMarshaller(new BufferPool(1 << 20), true).parse(message))
                 .hasMessageContaining("incomplete");
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The metadata that a client has set on an object, returned unchanged.
  *
- * @param headers the values by {@link ObjectHeader#storedName()}. The catalogue does not interpret the names, so a
+ * @param headers the values by {@link StoredHttpHeader#storedName()}. The catalogue does not interpret the names, so a
  * gateway can add one without a change of the catalogue
  * @param userMetadata the values by names in lower case and without {@code x-amz-meta-}
  * @param acl the access control list in the format of the gateway; null if the object belongs to the bucket's owner and
@@ -19,7 +19,7 @@ public record ObjectAttributes(
         Map<String, String> headers,
         Map<String, String> userMetadata,
         List<Tag> tags,
-        VersionProtection protection,
+        ObjectLockAndEncryption protection,
         @Nullable String acl,
         AttributeChangeTimes times) {
     public static final ObjectAttributes NONE = of(Map.of(), Map.of(), List.of());
@@ -32,18 +32,18 @@ public record ObjectAttributes(
 
     /** Returns the attributes of a version without object lock and encryption. */
     public static ObjectAttributes of(
-            Map<ObjectHeader, String> headers, Map<String, String> userMetadata, List<Tag> tags) {
+            Map<StoredHttpHeader, String> headers, Map<String, String> userMetadata, List<Tag> tags) {
         Map<String, String> stored = HashMap.newHashMap(headers.size());
         headers.forEach((header, value) -> stored.put(header.storedName(), value));
         return new ObjectAttributes(
-                stored, userMetadata, tags, VersionProtection.NONE, null, AttributeChangeTimes.NONE);
+                stored, userMetadata, tags, ObjectLockAndEncryption.NONE, null, AttributeChangeTimes.NONE);
     }
 
-    public @Nullable String header(ObjectHeader header) {
+    public @Nullable String header(StoredHttpHeader header) {
         return headers.get(header.storedName());
     }
 
-    public ObjectAttributes with(VersionProtection other) {
+    public ObjectAttributes with(ObjectLockAndEncryption other) {
         return new ObjectAttributes(headers, userMetadata, tags, other, acl, times);
     }
 

@@ -1,6 +1,6 @@
 package dev.anvil.catalogue.multipart;
 
-import dev.anvil.catalogue.OriginalVersion;
+import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.model.AppId;
 import dev.anvil.model.BucketId;
@@ -20,4 +20,4 @@ public record NewUpload(
         Checksum.@Nullable Algorithm checksumAlgorithm,
         boolean fullObjectChecksum,
         @Nullable AppId initiatedBy,
-        @Nullable OriginalVersion original) {}
+        @Nullable ReplicaSourceVersion original) {}

@@ -1,6 +1,6 @@
 package dev.anvil.catalogue.multipart;
 
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.model.AppId;
 import dev.anvil.model.VersionId;
@@ -19,7 +19,7 @@ public record UploadCompletion(
         UploadRef upload,
         VersionId version,
         List<CompletedPart> parts,
-        Preconditions preconditions,
+        WritePreconditions preconditions,
         List<StoredChecksum> checksums,
         OptionalLong size,
         @Nullable AppId writtenBy,

@@ -1,10 +1,10 @@
 package dev.anvil.catalogue.peer;
 
-import dev.anvil.catalogue.Preconditions;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
 import dev.anvil.catalogue.attribute.Tag;
-import dev.anvil.catalogue.attribute.VersionProtection;
 import dev.anvil.model.AppId;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +18,8 @@ public final class AttributeProtoConverter {
     static dev.anvil.metadata.v1.ObjectAttributes message(ObjectAttributes attributes) {
         var message = dev.anvil.metadata.v1.ObjectAttributes.newBuilder();
         ifPresent(attributes.acl(), message::setAcl);
-        if (!attributes.protection().equals(VersionProtection.NONE)) {
-            message.setProtection(VersionProtectionProtoConverter.message(attributes.protection()));
+        if (!attributes.protection().equals(ObjectLockAndEncryption.NONE)) {
+            message.setProtection(LockAndEncryptionProtoConverter.message(attributes.protection()));
         }
         if (!attributes.times().equals(AttributeChangeTimes.NONE)) {
             message.setTimes(message(attributes.times()));
@@ -51,8 +51,8 @@ public final class AttributeProtoConverter {
                 validated(message.getUserMetadataMap()),
                 tags(message.getTagsList()),
                 message.hasProtection()
-                        ? VersionProtectionProtoConverter.protection(message.getProtection())
-                        : VersionProtection.NONE,
+                        ? LockAndEncryptionProtoConverter.protection(message.getProtection())
+                        : ObjectLockAndEncryption.NONE,
                 PostgresTextValidator.orNull("the access control list", message.getAcl()),
                 message.hasTimes() ? times(message.getTimes()) : AttributeChangeTimes.NONE);
     }
@@ -82,7 +82,7 @@ public final class AttributeProtoConverter {
                 .toList();
     }
 
-    static dev.anvil.metadata.v1.Preconditions message(Preconditions conditions) {
+    static dev.anvil.metadata.v1.Preconditions message(WritePreconditions conditions) {
         var message = dev.anvil.metadata.v1.Preconditions.newBuilder();
         ifPresent(conditions.ifMatch(), message::setIfMatch);
         ifPresent(conditions.ifNoneMatch(), message::setIfNoneMatch);
@@ -92,8 +92,8 @@ public final class AttributeProtoConverter {
         return message.build();
     }
 
-    static Preconditions preconditions(dev.anvil.metadata.v1.Preconditions message) {
-        return new Preconditions(
+    static WritePreconditions preconditions(dev.anvil.metadata.v1.Preconditions message) {
+        return new WritePreconditions(
                 message.hasIfMatch() ? PostgresTextValidator.of("the condition", message.getIfMatch()) : null,
                 message.hasIfNoneMatch() ? PostgresTextValidator.of("the condition", message.getIfNoneMatch()) : null,
                 message.hasIfModifiedSinceMillis()

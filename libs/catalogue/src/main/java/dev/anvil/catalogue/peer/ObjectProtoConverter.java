@@ -14,7 +14,7 @@ import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.OriginalVersion;
+import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.VersionFingerprint;
@@ -57,7 +57,7 @@ public final class ObjectProtoConverter {
         return message.build();
     }
 
-    static dev.anvil.metadata.v1.OriginalVersion message(OriginalVersion original) {
+    static dev.anvil.metadata.v1.OriginalVersion message(ReplicaSourceVersion original) {
         var message = dev.anvil.metadata.v1.OriginalVersion.newBuilder()
                 .setVersionId(original.id().value())
                 .setRestores(original.restores());
@@ -66,8 +66,8 @@ public final class ObjectProtoConverter {
         return message.build();
     }
 
-    static OriginalVersion original(dev.anvil.metadata.v1.OriginalVersion message) {
-        return new OriginalVersion(
+    static ReplicaSourceVersion original(dev.anvil.metadata.v1.OriginalVersion message) {
+        return new ReplicaSourceVersion(
                 new VersionId(message.getVersionId()),
                 message.hasModifiedMillis() ? PostgresTimestampValidator.instant(message.getModifiedMillis()) : null,
                 message.getRestores(),

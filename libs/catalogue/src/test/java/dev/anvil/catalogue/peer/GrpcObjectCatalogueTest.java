@@ -8,11 +8,11 @@ import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.Preconditions;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectHeader;
 import dev.anvil.catalogue.attribute.StoredChecksum;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.metadata.v1.CommitObjectRequest;
 import dev.anvil.metadata.v1.CommitObjectResponse;
@@ -160,16 +160,16 @@ final class GrpcObjectCatalogueTest {
                         5_000_000, new ETag("0".repeat(32)), List.of(StoredChecksum.ofFullObject(checksum)), blob),
                 ObjectAttributes.of(
                                 Map.of(
-                                        ObjectHeader.CONTENT_TYPE,
+                                        StoredHttpHeader.CONTENT_TYPE,
                                         "text/plain",
-                                        ObjectHeader.CONTENT_ENCODING,
+                                        StoredHttpHeader.CONTENT_ENCODING,
                                         "gzip",
-                                        ObjectHeader.STORAGE_CLASS,
+                                        StoredHttpHeader.STORAGE_CLASS,
                                         "STANDARD_IA"),
                                 Map.of("colour", "grün"),
                                 List.of(new Tag("k", "")))
                         .withAcl("a list"),
-                Preconditions.onTag("*", null),
+                WritePreconditions.onTag("*", null),
                 null,
                 null);
     }
@@ -200,7 +200,7 @@ final class GrpcObjectCatalogueTest {
     @Test
     void doesNotRepeatUnsafeCalls() {
         service.failures.add(Status.UNAVAILABLE.asException());
-        DeletionRequest deletion = new DeletionRequest(new ObjectKey("key"), null, Preconditions.NONE);
+        DeletionRequest deletion = new DeletionRequest(new ObjectKey("key"), null, WritePreconditions.NONE);
         assertThatThrownBy(() -> catalogue.delete(BucketId.create(), deletion))
                 .isInstanceOfSatisfying(
                         ServiceFailure.class,

@@ -22,15 +22,15 @@ public final class PercentDecoder {
         return decode(raw, true);
     }
 
-    static List<Parameters.Parameter> parameters(String rawQuery) {
-        List<Parameters.Parameter> parameters = new ArrayList<>();
+    static List<QueryParameters.Parameter> parameters(String rawQuery) {
+        List<QueryParameters.Parameter> parameters = new ArrayList<>();
         for (String pair : rawQuery.split("&", -1)) {
             if (!pair.isEmpty()) {
                 int equals = pair.indexOf('=');
                 parameters.add(
                         equals < 0
-                                ? new Parameters.Parameter(query(pair), "")
-                                : new Parameters.Parameter(
+                                ? new QueryParameters.Parameter(query(pair), "")
+                                : new QueryParameters.Parameter(
                                         query(pair.substring(0, equals)), query(pair.substring(equals + 1))));
             }
         }

@@ -1,7 +1,7 @@
 package dev.anvil.runtime.channel;
 
+import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.CredentialClientInterceptor;
-import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.request.RequestIdClientInterceptor;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
@@ -40,19 +40,19 @@ public final class ServiceChannelFactory {
 
     private static final int MAX_ADDRESSES = 64;
 
-    private final ServiceCredential credential;
+    private final ClusterSecretProof credential;
     private final InProcessServerRegistry local;
     private final Optional<ClusterTls> tls;
     private final Optional<ClientInterceptor> tracing;
     private final ExecutorService callbacks = Executors.newVirtualThreadPerTaskExecutor();
 
     public ServiceChannelFactory(
-            ServiceCredential credential, InProcessServerRegistry local, Optional<ClusterTls> tls) {
+            ClusterSecretProof credential, InProcessServerRegistry local, Optional<ClusterTls> tls) {
         this(credential, local, tls, Optional.empty());
     }
 
     public ServiceChannelFactory(
-            ServiceCredential credential,
+            ClusterSecretProof credential,
             InProcessServerRegistry local,
             Optional<ClusterTls> tls,
             Optional<ClientInterceptor> tracing) {

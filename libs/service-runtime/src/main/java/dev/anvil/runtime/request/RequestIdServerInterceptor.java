@@ -30,7 +30,7 @@ public final class RequestIdServerInterceptor implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         try (RequestIdContext.Scope _ = RequestIdContext.enter(id)) {
-            return new ScopedCallListener<>(
+            return new ThreadContextCallListener<>(
                     next.startCall(isClientCall ? new IdReturningCall<>(call, id) : call, headers),
                     () -> RequestIdContext.enter(id));
         }

@@ -2,7 +2,7 @@ package dev.anvil.runtime.trace;
 
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.request.RequestIdContext;
-import dev.anvil.runtime.request.ScopedCallListener;
+import dev.anvil.runtime.request.ThreadContextCallListener;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -45,7 +45,7 @@ final class TraceServerInterceptor implements ServerInterceptor {
         AtomicBoolean ended = new AtomicBoolean();
         try (Scope _ = context.makeCurrent()) {
             ServerCall.Listener<ReqT> listener = next.startCall(new TracingCall<>(call, span, ended), headers);
-            return new ScopedCallListener<>(listener, () -> enter(context)) {
+            return new ThreadContextCallListener<>(listener, () -> enter(context)) {
                 @Override
                 public void onCancel() {
                     end(span, ended, Status.CANCELLED);

@@ -3,7 +3,7 @@ package dev.anvil.runtime.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ServiceCredential;
+import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.setting.HostPort;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -32,7 +32,7 @@ class ReconnectBackoffLimiterIT {
     private static final Duration SOON = Duration.ofSeconds(1);
 
     private final ServiceChannelFactory channels = new ServiceChannelFactory(
-            new ServiceCredential(ClusterSecret.of("the secret of a test cluster"), InstantSource.system()),
+            new ClusterSecretProof(ClusterSecret.of("the secret of a test cluster"), InstantSource.system()),
             new InProcessServerRegistry(),
             Optional.empty());
 

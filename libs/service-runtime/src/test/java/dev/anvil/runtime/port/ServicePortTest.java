@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.CredentialClientInterceptor;
-import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -41,8 +41,8 @@ class ServicePortTest {
     private static final int CONNECTION_BYTES = 16 << 10;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final ServiceCredential credential =
-            new ServiceCredential(ClusterSecret.of("a cluster secret that is long enough"), InstantSource.system());
+    private final ClusterSecretProof credential =
+            new ClusterSecretProof(ClusterSecret.of("a cluster secret that is long enough"), InstantSource.system());
     private final MemoryAccount memory =
             new MemoryBudget(1 << 30, 0).open("connections", MemoryArea.HEAP, CONNECTIONS * CONNECTION_BYTES);
     private final AtomicInteger callsOfGrpc = new AtomicInteger();
@@ -76,8 +76,8 @@ class ServicePortTest {
     @Test
     void callsWithoutTheClusterSecretDoNotReachGrpc() {
         assertThatThrownBy(() -> check(open())).satisfies(ServicePortTest::isRefusal);
-        ServiceCredential other =
-                new ServiceCredential(ClusterSecret.of("another secret that is long enough"), InstantSource.system());
+        ClusterSecretProof other =
+                new ClusterSecretProof(ClusterSecret.of("another secret that is long enough"), InstantSource.system());
         assertThatThrownBy(() -> check(open(other))).satisfies(ServicePortTest::isRefusal);
         assertThat(callsOfGrpc).hasValue(0);
     }
@@ -155,10 +155,10 @@ class ServicePortTest {
         assertThat(failure).hasMessageContaining("ANVIL_CLUSTER_SECRET");
     }
 
-    private ManagedChannel open(ServiceCredential... credentials) {
+    private ManagedChannel open(ClusterSecretProof... credentials) {
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forAddress("127.0.0.1", server.getPort()).usePlaintext();
-        for (ServiceCredential used : credentials) {
+        for (ClusterSecretProof used : credentials) {
             builder.intercept(new CredentialClientInterceptor(used));
         }
         ManagedChannel channel = builder.build();

@@ -9,7 +9,7 @@ import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ServiceCredential;
+import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import io.grpc.ManagedChannel;
@@ -119,7 +119,7 @@ class ClusterTlsIT {
         HostPort address = new HostPort(
                 "127.0.0.1", service.getBean(GrpcServerLifecycle.class).getPort());
         ServiceChannelFactory opener = new ServiceChannelFactory(
-                new ServiceCredential(ClusterSecret.of(SECRET), InstantSource.system()),
+                new ClusterSecretProof(ClusterSecret.of(SECRET), InstantSource.system()),
                 new InProcessServerRegistry(),
                 tls);
         ManagedChannel channel = opener.open(java.util.Collections.nCopies(addresses, address));

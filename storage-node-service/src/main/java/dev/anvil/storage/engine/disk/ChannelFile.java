@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A file that is accessed through a {@link FileChannel}. Interrupting a thread during I/O would close the channel for
  * all threads, so threads that do I/O must not be interrupted.
  */
-final class ChannelFile implements DiskFile {
+final class ChannelFile implements DriveFile {
     private static final String NO_SPACE = "No space left on device";
     private static final String OVER_QUOTA = "Disk quota exceeded";
 
@@ -32,7 +32,7 @@ final class ChannelFile implements DiskFile {
      */
     private long cachedUpTo;
 
-    private final FileSync syncs = new FileSync();
+    private final StickyFailureFsync syncs = new StickyFailureFsync();
 
     private ChannelFile(FileChannel channel, @Nullable DirectWriter direct, long preallocatedUpTo, long cachedUpTo) {
         this.channel = channel;

@@ -14,7 +14,7 @@ public final class DriveProbe {
     private DriveProbe() {}
 
     /** @throws IOException if the drive does not work */
-    public static void run(Disk disk) throws IOException {
+    public static void run(DriveDirectory disk) throws IOException {
         // The file exists if a process was killed during an earlier probe.
         disk.delete(NAME);
         try {
@@ -28,14 +28,14 @@ public final class DriveProbe {
         }
     }
 
-    private static void write(Disk disk) throws IOException {
-        try (DiskFile file = disk.create(NAME)) {
+    private static void write(DriveDirectory disk) throws IOException {
+        try (DriveFile file = disk.create(NAME)) {
             file.write(0, ByteBuffer.allocate(BYTES));
             file.sync();
         }
     }
 
-    private static void read(Disk disk) throws IOException {
+    private static void read(DriveDirectory disk) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(BYTES);
         try (ReadableFile stored = disk.openUncached(NAME)) {
             stored.read(0, buffer);

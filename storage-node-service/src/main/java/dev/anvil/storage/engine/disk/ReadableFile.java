@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 
 /**
  * Read access to a file. After a failed sync, the page cache may still contain data that never reached the drive;
- * {@link Disk#openUncached} returns an instance that reads from the drive itself.
+ * {@link DriveDirectory#openUncached} returns an instance that reads from the drive itself.
  */
 public interface ReadableFile extends AutoCloseable {
     /** Reads until the buffer is full or the file ends; check the buffer's position. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The last block is usually not full. It is written as it is, and again together with the following data. The part
  * that was acknowledged is identical in both writes, so a power failure between them does no harm.
  */
-final class WriteCombiningFile implements DiskFile {
+final class WriteCombiningFile implements DriveFile {
     private final ChannelFile file;
     private final DirectWriter direct;
     private final DirectWriteBufferPool staging;

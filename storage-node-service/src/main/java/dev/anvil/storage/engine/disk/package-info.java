@@ -1,6 +1,6 @@
 /**
  * The files of a drive: direct and buffered I/O, syncs and free space. Tests replace the {@link
- * dev.anvil.storage.engine.disk.Disk} to simulate crashes.
+ * dev.anvil.storage.engine.disk.DriveDirectory} to simulate crashes.
  */
 @NullMarked
 package dev.anvil.storage.engine.disk;

@@ -1,6 +1,6 @@
 package dev.anvil.storage.engine.segment;
 
-import dev.anvil.storage.engine.disk.DiskFile;
+import dev.anvil.storage.engine.disk.DriveFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
@@ -20,7 +20,7 @@ public final class Segment {
 
     private final int number;
     private final long salt;
-    private final DiskFile file;
+    private final DriveFile file;
     private final AtomicInteger users = new AtomicInteger(1);
     private volatile long end;
 
@@ -36,7 +36,7 @@ public final class Segment {
      */
     private final Set<Integer> segmentsWithDeletedShards = new HashSet<>();
 
-    public Segment(int number, long salt, DiskFile file, long end) {
+    public Segment(int number, long salt, DriveFile file, long end) {
         this.number = number;
         this.salt = salt;
         this.file = file;
@@ -68,7 +68,7 @@ public final class Segment {
         return salt;
     }
 
-    public DiskFile file() {
+    public DriveFile file() {
         return file;
     }
 

@@ -197,7 +197,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
     private void measureStart(String name, StoreProcess store) throws InterruptedException {
         store.secondsUntilReady().ifPresent(seconds -> add("seconds until ready, new folder", name, seconds));
         try {
-            for (Result result : run(store.target(), FIRST_PUTS)) {
+            for (WorkloadResult result : run(store.target(), FIRST_PUTS)) {
                 add(FIRST_PUTS.describe(result.workload()) + ", first " + duration, name, result.perSecond());
             }
         } catch (IOException e) {
@@ -210,7 +210,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
         double previous = 0;
         for (int pass = 1; pass <= warmUpPasses; pass++) {
             printProgress("warming up: " + name + ", pass " + pass);
-            List<Result> measured = run(store.target(), SMALL_OBJECTS);
+            List<WorkloadResult> measured = run(store.target(), SMALL_OBJECTS);
             if (pass == 1 && store.secondsUntilReady().isPresent()) {
                 measured.forEach(result -> add(
                         result.workload() + " " + SMALL_OBJECTS.size() + ", first minute", name, result.perSecond()));
@@ -235,7 +235,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
             for (Group group : GROUPS) {
                 for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
                     printProgress("round " + round + " of " + rounds + ": " + store.getKey() + ", " + group.size());
-                    for (Result result : run(store.getValue().target(), group)) {
+                    for (WorkloadResult result : run(store.getValue().target(), group)) {
                         add(group.describe(result.workload()), store.getKey(), result.perSecond());
                     }
                 }
@@ -293,10 +293,11 @@ public final class CompareStoresCommand implements Callable<Integer> {
         }
     }
 
-    private List<Result> run(S3BenchmarkCommand.Target store, Group group) throws IOException, InterruptedException {
+    private List<WorkloadResult> run(S3BenchmarkCommand.Target store, Group group)
+            throws IOException, InterruptedException {
         List<Workload> selected =
                 group.workloads().stream().filter(workloads::contains).toList();
-        List<Result> results = new ArrayList<>();
+        List<WorkloadResult> results = new ArrayList<>();
         if (selected.isEmpty()) {
             return results;
         }
@@ -306,10 +307,10 @@ public final class CompareStoresCommand implements Callable<Integer> {
                 SizeAndDurationParser.duration(duration),
                 group.keys());
         try (S3Session session = new S3Session(store)) {
-            Runner runner = new Runner(session, load, null);
+            WorkloadRunner runner = new WorkloadRunner(session, load, null);
             runner.prepare(selected);
             for (Workload workload : selected) {
-                Result result = runner.run(workload);
+                WorkloadResult result = runner.run(workload);
                 if (result.failures() > 0) {
                     printProgress(store + " failed: " + result.line());
                 }

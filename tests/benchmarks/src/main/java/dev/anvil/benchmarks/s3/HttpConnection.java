@@ -71,7 +71,7 @@ final class HttpConnection implements Closeable {
      * @param head the request line and the headers, with the empty line that ends them
      * @throws EOFException if the server closed the connection before it sent a response
      */
-    Answer exchange(String method, String head, byte @Nullable [] body) throws IOException {
+    S3HttpResponse exchange(String method, String head, byte @Nullable [] body) throws IOException {
         byte[] first = head.getBytes(StandardCharsets.ISO_8859_1);
         if (body == null) {
             out.write(first);
@@ -83,7 +83,7 @@ final class HttpConnection implements Closeable {
             out.write(first);
             out.write(body);
         }
-        Answer answer = reader.read(method);
+        S3HttpResponse answer = reader.read(method);
         used = true;
         return answer;
     }

@@ -28,16 +28,18 @@ final class HttpResponseReader {
     }
 
     /** @param method the method of the request, which determines whether the response has a body */
-    Answer read(String method) throws IOException {
+    S3HttpResponse read(String method) throws IOException {
         Head head = Head.parse(takeHead());
         while (head.status() < FIRST_FINAL_STATUS) {
             head = Head.parse(takeHead());
         }
-        StringBuilder text = Answer.isFailure(head.status()) || method.equals("POST") ? new StringBuilder() : null;
+        StringBuilder text =
+                S3HttpResponse.isFailure(head.status()) || method.equals("POST") ? new StringBuilder() : null;
         boolean hasBody = !method.equals("HEAD") && head.status() != NO_CONTENT && head.status() != NOT_MODIFIED;
         long bytes = hasBody ? readBody(head, text) : 0;
         boolean keepsConnection = !head.closes() && (!hasBody || head.chunked() || head.length() >= 0);
-        return new Answer(head.status(), bytes, text == null ? "" : text.toString(), head.etag(), keepsConnection);
+        return new S3HttpResponse(
+                head.status(), bytes, text == null ? "" : text.toString(), head.etag(), keepsConnection);
     }
 
     private long readBody(Head head, @Nullable StringBuilder text) throws IOException {

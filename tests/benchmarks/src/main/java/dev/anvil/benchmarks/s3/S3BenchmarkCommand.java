@@ -111,13 +111,13 @@ public final class S3BenchmarkCommand implements Callable<Integer> {
         Load load =
                 new Load(bytes, clients, parsed("--duration", duration, SizeAndDurationParser::duration), keys(bytes));
         PrintWriter out = commandLine().getOut();
-        List<Result> results = new ArrayList<>();
+        List<WorkloadResult> results = new ArrayList<>();
         try (S3Session session = new S3Session(target)) {
-            Runner runner = new Runner(
+            WorkloadRunner runner = new WorkloadRunner(
                     session, load, json || !isTerminal() ? null : commandLine().getErr());
             runner.prepare(workloads);
             for (Workload workload : workloads) {
-                Result result = runner.run(workload);
+                WorkloadResult result = runner.run(workload);
                 results.add(result);
                 if (!json) {
                     out.println(result.line());
@@ -125,7 +125,7 @@ public final class S3BenchmarkCommand implements Callable<Integer> {
                 }
             }
             if (json) {
-                out.println(Result.json(target, load, results));
+                out.println(WorkloadResult.json(target, load, results));
                 out.flush();
             }
             cleanUp(runner);
@@ -139,7 +139,7 @@ public final class S3BenchmarkCommand implements Callable<Integer> {
     }
 
     /** The results are valid even if the bucket cannot be deleted. */
-    private void cleanUp(Runner runner) throws InterruptedException {
+    private void cleanUp(WorkloadRunner runner) throws InterruptedException {
         try {
             runner.cleanUp();
         } catch (IOException e) {

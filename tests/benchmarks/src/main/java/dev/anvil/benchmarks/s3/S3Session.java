@@ -63,7 +63,8 @@ final class S3Session implements AutoCloseable {
         String upload = "uploadId=" + URLEncoder.encode(created.substring(id, created.indexOf('<', id)), UTF_8);
         StringBuilder list = new StringBuilder("<CompleteMultipartUpload>");
         for (int number = 1; number <= parts.size(); number++) {
-            Answer stored = execute("PUT", key, "partNumber=" + number + "&" + upload, parts.get(number - 1), 200);
+            S3HttpResponse stored =
+                    execute("PUT", key, "partNumber=" + number + "&" + upload, parts.get(number - 1), 200);
             list.append("<Part><PartNumber>").append(number).append("</PartNumber><ETag>");
             list.append(stored.etag()).append("</ETag></Part>");
         }
@@ -82,12 +83,12 @@ final class S3Session implements AutoCloseable {
         execute("DELETE", key, "", null, 404);
     }
 
-    private Answer execute(String method, String key, String query, byte @Nullable [] body, int acceptedStatus)
+    private S3HttpResponse execute(String method, String key, String query, byte @Nullable [] body, int acceptedStatus)
             throws IOException {
         return execute(method, key, query, "", body, acceptedStatus);
     }
 
-    private Answer execute(
+    private S3HttpResponse execute(
             String method, String key, String query, String copySource, byte @Nullable [] body, int acceptedStatus)
             throws IOException {
         String path = "/" + target.bucket() + (key.isEmpty() ? "" : "/" + key);
@@ -100,8 +101,8 @@ final class S3Session implements AutoCloseable {
                 + (body == null && !method.equals("PUT") && !method.equals("POST")
                         ? "\r\n\r\n"
                         : "\r\nContent-Length: " + (body == null ? 0 : body.length) + "\r\n\r\n");
-        Answer answer = exchange(method, head, body);
-        if (Answer.isFailure(answer.status()) && answer.status() != acceptedStatus) {
+        S3HttpResponse answer = exchange(method, head, body);
+        if (S3HttpResponse.isFailure(answer.status()) && answer.status() != acceptedStatus) {
             throw new IOException(
                     method + " " + path + " was answered with HTTP " + answer.status() + " " + answer.text());
         }
@@ -109,7 +110,7 @@ final class S3Session implements AutoCloseable {
     }
 
     /** The server may have closed an idle connection. A request without any response is sent again on a new one. */
-    private Answer exchange(String method, String head, byte @Nullable [] body) throws IOException {
+    private S3HttpResponse exchange(String method, String head, byte @Nullable [] body) throws IOException {
         HttpConnection connection = idle.pollFirst();
         if (connection != null) {
             try {
@@ -123,11 +124,11 @@ final class S3Session implements AutoCloseable {
         return exchangeOn(HttpConnection.open(target.endpoint()), method, head, body);
     }
 
-    private Answer exchangeOn(HttpConnection connection, String method, String head, byte @Nullable [] body)
+    private S3HttpResponse exchangeOn(HttpConnection connection, String method, String head, byte @Nullable [] body)
             throws IOException {
         boolean kept = false;
         try {
-            Answer answer = connection.exchange(method, head, body);
+            S3HttpResponse answer = connection.exchange(method, head, body);
             kept = answer.keepsConnection();
             return answer;
         } finally {

@@ -29,20 +29,20 @@ class HttpResponseReaderTest {
                         + "HTTP/1.1 404 Not Found\r\ncontent-length: 4\r\nConnection: close\r\n\r\ngone",
                 piece);
 
-        assertThat(reader.read("GET")).isEqualTo(new Answer(200, 300, "", "", true));
-        assertThat(reader.read("HEAD")).isEqualTo(new Answer(200, 0, "", "\"e\"", true));
-        assertThat(reader.read("GET")).isEqualTo(new Answer(204, 0, "", "", true));
-        assertThat(reader.read("GET")).isEqualTo(new Answer(200, 205, "", "", true));
-        assertThat(reader.read("GET")).isEqualTo(new Answer(404, 4, "gone", "", false));
+        assertThat(reader.read("GET")).isEqualTo(new S3HttpResponse(200, 300, "", "", true));
+        assertThat(reader.read("HEAD")).isEqualTo(new S3HttpResponse(200, 0, "", "\"e\"", true));
+        assertThat(reader.read("GET")).isEqualTo(new S3HttpResponse(204, 0, "", "", true));
+        assertThat(reader.read("GET")).isEqualTo(new S3HttpResponse(200, 205, "", "", true));
+        assertThat(reader.read("GET")).isEqualTo(new S3HttpResponse(404, 4, "gone", "", false));
         assertThatThrownBy(() -> reader.read("GET")).isInstanceOf(EOFException.class);
     }
 
     @Test
     void bodyWithoutLengthEndsWithTheConnection() throws IOException {
         assertThat(reader("HTTP/1.1 200 OK\r\n\r\n" + "a".repeat(500), 50).read("GET"))
-                .isEqualTo(new Answer(200, 500, "", "", false));
+                .isEqualTo(new S3HttpResponse(200, 500, "", "", false));
         assertThat(reader("HTTP/1.0 200 OK\r\nContent-Length: 1\r\n\r\na", 50).read("GET"))
-                .isEqualTo(new Answer(200, 1, "", "", false));
+                .isEqualTo(new S3HttpResponse(200, 1, "", "", false));
     }
 
     @Test

@@ -1,0 +1,39 @@
+package dev.anvil.cli.admin;
+
+import dev.anvil.client.AdminServiceClient;
+import dev.anvil.client.SweepState;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The commands for the automatic deletion of garbage. */
+@Command(name = "sweep", description = "Manage the deletion of unreferenced shards.", mixinStandardHelpOptions = true)
+final class GarbageSweepCommands {
+    @Command(
+            name = "status",
+            description = "Show whether the sweep is halted, and why.",
+            mixinStandardHelpOptions = true)
+    int status(@Mixin AdminCommandMixin admin) {
+        return admin.run(AdminServiceClient::sweepState, GarbageSweepCommands::text);
+    }
+
+    @Command(
+            name = "resume",
+            description = "Resume the deletion of shards after a restore of the catalogue.",
+            mixinStandardHelpOptions = true,
+            footer = {
+                "",
+                "The next sweep deletes all shards that the restored catalogue does not refer to: objects that were written after",
+                "the backup are lost. Restore a newer backup first, if there is one."
+            })
+    int resume(@Mixin AdminCommandMixin admin) {
+        return admin.run(AdminServiceClient::resumeSweep, GarbageSweepCommands::text);
+    }
+
+    private static String text(SweepState state) {
+        return state.halted()
+                ? "halted since " + state.since() + ": the drives have recorded epoch " + state.seenEpoch()
+                        + " of the catalogue, but it is at epoch " + state.epoch()
+                        + ", so it was restored from a backup. No shards are deleted until `anvil admin sweep resume`"
+                : "not halted; the catalogue is at epoch " + state.epoch();
+    }
+}

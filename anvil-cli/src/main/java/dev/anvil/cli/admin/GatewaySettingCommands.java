@@ -1,0 +1,90 @@
+package dev.anvil.cli.admin;
+
+import dev.anvil.cli.output.Table;
+import dev.anvil.client.AdminServiceClient;
+import dev.anvil.client.Setting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands for the settings that all gateways share. */
+@Command(
+        name = "settings",
+        aliases = "setting",
+        description = "Manage the webhooks and the ways to sign in, for all gateways and without a restart.",
+        mixinStandardHelpOptions = true)
+final class GatewaySettingCommands {
+    @Command(
+            name = "set",
+            description = "Create a setting, or replace all of its fields.",
+            mixinStandardHelpOptions = true,
+            footer = {
+                "",
+                "Settings and their fields:",
+                "  webhook/NAME  url, token",
+                "  openid/NAME   issuer, client, name, scopes, claim, roles, admins",
+                "  ldap          url, bind-dn, bind-password, user-base, user-filter,",
+                "                group-base, group-filter, roles, admins",
+                "",
+                "Example:",
+                "  anvil admin settings set webhook/shop url=https://shop.example.com/events \\",
+                "    --from-file token=/run/secrets/shop"
+            })
+    int set(
+            @Mixin AdminCommandMixin admin,
+            @Parameters(index = "0", paramLabel = "SETTING", description = "The name of the setting.") String name,
+            @Parameters(index = "1..*", arity = "0..*", paramLabel = "FIELD=VALUE", description = "The fields.")
+                    @Nullable
+                    Map<String, String> fields,
+            @Option(
+                            names = "--from-file",
+                            paramLabel = "FIELD=FILE",
+                            description = "Read a field from a file, so that a secret is not in the command line.")
+                    @Nullable
+                    Map<String, Path> files)
+            throws IOException {
+        Map<String, String> all = new HashMap<>(fields == null ? Map.of() : fields);
+        if (files != null) {
+            for (Map.Entry<String, Path> file : files.entrySet()) {
+                all.put(file.getKey(), Files.readString(file.getValue()).replaceFirst("\\R\\z", ""));
+            }
+        }
+        return admin.run(server -> server.putSetting(name, all), setting -> text(List.of(setting)));
+    }
+
+    @Command(
+            name = "list",
+            description = "List the settings without their secrets. Variables of gateways are not included.",
+            mixinStandardHelpOptions = true)
+    int list(@Mixin AdminCommandMixin admin) {
+        return admin.run(AdminServiceClient::settings, GatewaySettingCommands::text);
+    }
+
+    private static String text(List<Setting> settings) {
+        if (settings.isEmpty()) {
+            return "none";
+        }
+        Table table = new Table("SETTING", "FIELD", "VALUE");
+        settings.forEach(
+                setting -> setting.fields().forEach((field, value) -> table.row(setting.name(), field, value)));
+        return table.render();
+    }
+
+    @Command(
+            name = "delete",
+            description = "Delete a setting. Sessions that have begun continue.",
+            mixinStandardHelpOptions = true)
+    int delete(
+            @Mixin AdminCommandMixin admin,
+            @Parameters(paramLabel = "SETTING", description = "The name of the setting.") String name) {
+        return admin.delete(name, server -> server.deleteSetting(name), "deleted the setting " + name);
+    }
+}

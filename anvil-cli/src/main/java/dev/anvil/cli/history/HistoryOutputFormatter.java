@@ -1,0 +1,58 @@
+package dev.anvil.cli.history;
+
+import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.client.history.BucketChangeInfo;
+import dev.anvil.client.history.DifferencePages;
+import dev.anvil.model.PointInTime;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Formats times, counts and changes for the commands of this package. */
+final class HistoryOutputFormatter {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss xxx", Locale.ROOT);
+
+    private HistoryOutputFormatter() {}
+
+    /** Formats a time in the local time zone, in a form that the options accept. */
+    static String time(@Nullable Instant time) {
+        return time == null ? "-" : TIME.format(time.atZone(ZoneId.systemDefault()));
+    }
+
+    /** Formats the beginning of a period. It is rounded up, so that the printed time is within the period. */
+    static String earliestTime(Instant time) {
+        return time(time.plusSeconds(1).minusNanos(1));
+    }
+
+    static String point(PointInTime point) {
+        return switch (point) {
+            case PointInTime.SnapshotName(String name) -> "snapshot " + name;
+            case PointInTime.Time(Instant time) -> time(time);
+        };
+    }
+
+    static String totals(BucketChangeInfo change) {
+        return totals(change.added(), change.replaced(), change.deleted(), change.bytes());
+    }
+
+    static String totals(DifferencePages.Summary summary) {
+        return totals(summary.added(), summary.replaced(), summary.deleted(), summary.bytes())
+                + (summary.deleted() == 0 ? "" : " (" + new HumanReadableBytes(summary.deletedBytes()) + ")");
+    }
+
+    private static String totals(long added, long replaced, long deleted, long bytes) {
+        return String.format(
+                Locale.ROOT,
+                "%,d added and %,d replaced (%s), %,d deleted",
+                added,
+                replaced,
+                new HumanReadableBytes(bytes),
+                deleted);
+    }
+
+    static String lowerCase(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

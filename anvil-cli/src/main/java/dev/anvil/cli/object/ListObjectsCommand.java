@@ -1,0 +1,173 @@
+package dev.anvil.cli.object;
+
+import dev.anvil.cli.argument.ObjectReference;
+import dev.anvil.cli.connection.ConnectionOptions;
+import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.HumanReadableText;
+import dev.anvil.cli.output.StandardStream;
+import dev.anvil.cli.output.Table;
+import dev.anvil.cli.output.TextStyle;
+import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.ObjectEntry;
+import dev.anvil.client.ObjectEntryPage;
+import dev.anvil.client.ObjectServiceClient;
+import dev.anvil.client.ObjectVersionEntry;
+import dev.anvil.client.ObjectVersionEntryPage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists buckets, objects or versions. */
+@Command(
+        name = "ls",
+        aliases = "list",
+        description = "List buckets, or the objects in a folder.",
+        mixinStandardHelpOptions = true,
+        footer = {"", "Examples:", "  anvil ls", "  anvil ls photos/2026", "  anvil ls --versions photos/cat.jpg"})
+public final class ListObjectsCommand implements Callable<Integer> {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "BUCKET[/PREFIX]",
+            converter = ObjectReference.WithPrefix.class,
+            description = "A bucket, a folder, or the beginning of keys.")
+    private @Nullable ObjectReference location;
+
+    @Option(
+            names = {"-r", "--recursive"},
+            description = "Include the objects in folders.")
+    private boolean recursive;
+
+    @Option(names = "--versions", description = "List all versions and delete markers.")
+    private boolean versions;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "10000",
+            description = "The maximum number of entries (default: ${DEFAULT-VALUE}).")
+    private int limit;
+
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    private final CommandOutputMixin output = new CommandOutputMixin();
+
+    /** @param objects objects or versions */
+    private record Listing<T>(List<String> folders, List<T> objects, boolean complete) {
+        boolean isOnly(String folder) {
+            return objects.isEmpty() && folders.equals(List.of(folder));
+        }
+
+        Listing<T> first(int count) {
+            if (folders.size() + objects.size() <= count) {
+                return this;
+            }
+            int kept = Math.min(count, folders.size());
+            return new Listing<>(folders.subList(0, kept), objects.subList(0, count - kept), false);
+        }
+    }
+
+    @Override
+    public Integer call() {
+        ObjectReference prefix = location;
+        if (prefix == null) {
+            return BucketCommands.list(connection, output, "");
+        }
+        try (GatewayConnection server = connection.open()) {
+            if (versions) {
+                Listing<ObjectVersionEntry> listing =
+                        list(prefix, key -> versions(server.objects(), prefix.bucket(), key));
+                output.show(listing, () -> versionText(listing));
+            } else {
+                Listing<ObjectEntry> listing = list(prefix, key -> objects(server.objects(), prefix.bucket(), key));
+                output.show(listing, () -> text(listing));
+            }
+        }
+        return 0;
+    }
+
+    /** The name of a folder needs no slash, unless other keys begin with it. */
+    private <T> Listing<T> list(ObjectReference prefix, Function<String, Listing<T>> request) {
+        Listing<T> listing = request.apply(prefix.key());
+        String folder = prefix.key() + "/";
+        return (listing.isOnly(folder) ? request.apply(folder) : listing).first(Math.max(1, limit));
+    }
+
+    private Listing<ObjectEntry> objects(ObjectServiceClient server, String bucket, String prefix) {
+        List<String> folders = new ArrayList<>();
+        List<ObjectEntry> objects = new ArrayList<>();
+        String token = "";
+        do {
+            ObjectEntryPage page = server.list(bucket, prefix, recursive ? "" : "/", token);
+            folders.addAll(page.prefixes());
+            objects.addAll(page.objects());
+            token = page.nextToken();
+        } while (!token.isEmpty() && folders.size() + objects.size() < limit);
+        return new Listing<>(folders, objects, token.isEmpty());
+    }
+
+    private Listing<ObjectVersionEntry> versions(ObjectServiceClient server, String bucket, String prefix) {
+        List<String> folders = new ArrayList<>();
+        List<ObjectVersionEntry> entries = new ArrayList<>();
+        ObjectVersionEntryPage page = new ObjectVersionEntryPage(List.of(), List.of(), true, "", "");
+        do {
+            page = server.versions(bucket, prefix, recursive ? "" : "/", page.keyMarker(), page.versionMarker());
+            folders.addAll(page.prefixes());
+            entries.addAll(page.versions());
+        } while (page.more() && folders.size() + entries.size() < limit);
+        return new Listing<>(folders, entries, !page.more());
+    }
+
+    private static String text(Listing<ObjectEntry> listing) {
+        Table table = new Table("SIZE", "LAST MODIFIED", "KEY");
+        listing.folders().forEach(folder -> table.row("-", "-", TextStyle.FOLDER.cell(folder)));
+        long bytes = 0;
+        for (ObjectEntry object : listing.objects()) {
+            table.row(
+                    new HumanReadableBytes(object.size()),
+                    HumanReadableText.localTime(object.lastModified()),
+                    object.key());
+            bytes += object.size();
+        }
+        return withTotals(table, listing, "object", bytes);
+    }
+
+    private static String versionText(Listing<ObjectVersionEntry> listing) {
+        Table table = new Table("SIZE", "LAST MODIFIED", "VERSION", "STATE", "KEY");
+        listing.folders().forEach(folder -> table.row("-", "-", "-", "-", TextStyle.FOLDER.cell(folder)));
+        long bytes = 0;
+        for (ObjectVersionEntry version : listing.objects()) {
+            TextStyle.Cell state = version.latest() ? TextStyle.GOOD.cell("current") : TextStyle.FAINT.cell("earlier");
+            table.row(
+                    version.deleteMarker() ? "-" : new HumanReadableBytes(version.size()),
+                    HumanReadableText.localTime(version.lastModified()),
+                    version.versionId(),
+                    version.deleteMarker() ? TextStyle.WARNING.cell("deleted") : state,
+                    version.key());
+            bytes += version.size();
+        }
+        return withTotals(table, listing, "version", bytes);
+    }
+
+    private static String withTotals(Table table, Listing<?> listing, String noun, long bytes) {
+        if (listing.folders().isEmpty() && listing.objects().isEmpty()) {
+            return "no " + noun + "s";
+        }
+        String totals = (listing.folders().isEmpty()
+                        ? ""
+                        : HumanReadableText.count(listing.folders().size(), "folder") + ", ")
+                + HumanReadableText.count(listing.objects().size(), noun) + ", " + new HumanReadableBytes(bytes);
+        return table.render()
+                + (listing.complete()
+                        ? TextStyle.FAINT.on(StandardStream.OUT, totals)
+                        : TextStyle.WARNING.on(StandardStream.OUT, "more " + noun + "s exist: increase --limit"));
+    }
+}

@@ -1,0 +1,65 @@
+package dev.anvil.cli.output;
+
+import dev.anvil.client.Json;
+import java.io.PrintWriter;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The {@code --json} option and the output of a command. */
+public final class CommandOutputMixin {
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec spec;
+
+    /** Prints the result as JSON or as text. */
+    public void show(@Nullable Object result, Supplier<String> text) {
+        PrintWriter out = commandLine().getOut();
+        out.println(json ? Json.of(result) : text.get().stripTrailing());
+        out.flush();
+    }
+
+    /** Prints a line before the result. With {@code --json} it goes to standard error. */
+    public void line(String text) {
+        PrintWriter writer = json ? commandLine().getErr() : commandLine().getOut();
+        writer.println(HumanReadableText.escaped(text));
+        writer.flush();
+    }
+
+    /** Prints a remark to standard error, so that it is not part of the result. */
+    public void remark(String text) {
+        commandLine().getErr().println(TextStyle.FAINT.on(StandardStream.ERR, HumanReadableText.escaped(text)));
+        commandLine().getErr().flush();
+    }
+
+    /** Reports a failure after which the command continues. */
+    public void failure(String message) {
+        printFailure(commandLine(), "anvil", HumanReadableText.escaped(message));
+    }
+
+    /** Reports the failure that ends a command. Its message can have several lines, and quote the server. */
+    public static void printFinalFailure(CommandLine command, String message) {
+        printFailure(
+                command,
+                "anvil",
+                message.lines().map(HumanReadableText::escaped).collect(Collectors.joining("\n")));
+    }
+
+    public static void printFailure(CommandLine command, String name, String message) {
+        command.getErr().println(TextStyle.BAD.on(StandardStream.ERR, name + ":") + " " + message);
+        command.getErr().flush();
+    }
+
+    private CommandLine commandLine() {
+        if (spec == null) {
+            throw new IllegalStateException("only available on a command line");
+        }
+        return spec.commandLine();
+    }
+}

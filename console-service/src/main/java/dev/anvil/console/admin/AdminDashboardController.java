@@ -1,0 +1,130 @@
+package dev.anvil.console.admin;
+
+import dev.anvil.client.AdminServiceClient;
+import dev.anvil.client.BucketEntry;
+import dev.anvil.client.BucketServiceClient;
+import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.DriveSpace;
+import dev.anvil.client.FailureTolerance;
+import dev.anvil.client.NodeInfo;
+import dev.anvil.client.TrafficStatistics;
+import dev.anvil.console.peer.EmptyIfAccessDenied;
+import dev.anvil.console.peer.GatewaySettings;
+import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.session.ConsoleSession;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseBody;
+
+/** The start page of administrators: health, space, traffic and recent changes. Others start with their buckets. */
+@Controller
+final class AdminDashboardController {
+    private static final Duration RECENT = Duration.ofMinutes(5);
+    private static final int MAX_ROWS = 5;
+
+    private final SignedInGatewayClient client;
+    private final InstantSource clock;
+    private final GatewaySettings settings;
+
+    /** A bucket on the start page. Its usage is null if the person may not list the files. */
+    public record RecentBucket(String name, @Nullable BucketUsageAndPermissions usage) {}
+
+    /** The sums of the last minutes. */
+    public record RecentTraffic(long requests, long failures, long sentBytes, long receivedBytes) {
+        static RecentTraffic of(List<TrafficStatistics> samples) {
+            return new RecentTraffic(
+                    samples.stream()
+                            .mapToLong(sample -> sample.requests().total())
+                            .sum(),
+                    samples.stream().mapToLong(TrafficStatistics::serverErrors).sum(),
+                    samples.stream().mapToLong(TrafficStatistics::sentBytes).sum(),
+                    samples.stream().mapToLong(TrafficStatistics::receivedBytes).sum());
+        }
+    }
+
+    AdminDashboardController(SignedInGatewayClient client, InstantSource clock, GatewaySettings settings) {
+        this.client = client;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    @GetMapping("/")
+    String home(ConsoleSession session, Model model) {
+        if (!client.isAdministrator(session)) {
+            return "redirect:/buckets";
+        }
+        AdminServiceClient server = client.administration(session);
+        DriveSpace space = addStatus(server, model);
+        model.addAttribute("forecast", SpaceForecast.text(server.traffic(Instant.EPOCH), space.freeBytes()));
+        model.addAttribute("changes", AuditSentence.newest(client, session, MAX_ROWS));
+        model.addAttribute("grafana", settings.grafana());
+        return "admin/home";
+    }
+
+    /** The part of the page that is refreshed. It does not read the traffic of the whole hour. */
+    @GetMapping("/admin/home/status")
+    String status(ConsoleSession session, Model model) {
+        DriveSpace _ = addStatus(client.administration(session), model);
+        return "admin/home :: status";
+    }
+
+    private DriveSpace addStatus(AdminServiceClient server, Model model) {
+        ClusterInfo cluster = server.clusterView();
+        List<NodeInfo> members = ClusterController.members(cluster);
+        RecentTraffic traffic = RecentTraffic.of(server.traffic(clock.instant().minus(RECENT)));
+        DriveSpace space = DriveSpace.of(members);
+        model.addAttribute("region", cluster.region());
+        model.addAttribute("nodeCount", members.size());
+        model.addAttribute(
+                "driveCount",
+                members.stream().mapToLong(node -> node.drives().size()).sum());
+        model.addAttribute(
+                "findings", ClusterHealthFinding.of(cluster, server.countTasks(), server.sweepState(), traffic));
+        model.addAttribute("space", space);
+        model.addAttribute("redundancy", FailureTolerance.of(members).orElse(null));
+        model.addAttribute("traffic", traffic);
+        return space;
+    }
+
+    /** @param opened the buckets that were last opened in this browser; the newest buckets follow them */
+    @GetMapping("/admin/home/buckets")
+    String recentBuckets(@RequestParam(defaultValue = "") List<String> opened, ConsoleSession session, Model model) {
+        BucketServiceClient buckets = client.buckets(session);
+        List<String> first = opened.stream().limit(MAX_ROWS).toList();
+        model.addAttribute(
+                "buckets",
+                EmptyIfAccessDenied.get(() -> buckets.list("")).orElse(List.of()).stream()
+                        .sorted(Comparator.comparingInt((BucketEntry bucket) ->
+                                        first.contains(bucket.name()) ? first.indexOf(bucket.name()) : MAX_ROWS)
+                                .thenComparing(BucketEntry::created, Comparator.reverseOrder()))
+                        .limit(MAX_ROWS)
+                        .map(bucket -> new RecentBucket(
+                                bucket.name(),
+                                EmptyIfAccessDenied.get(() -> buckets.describe(bucket.name(), ""))
+                                        .filter(usage -> usage.allows("object:list"))
+                                        .orElse(null)))
+                        .toList());
+        return "admin/home-buckets :: buckets";
+    }
+
+    /** The points of the charts after a time in Unix seconds. */
+    @GetMapping("/admin/home/traffic")
+    @ResponseBody
+    List<TrafficChartPoint> traffic(ConsoleSession session, @RequestParam(defaultValue = "0") long after) {
+        return client
+                .administration(session)
+                .traffic(Instant.ofEpochSecond(Math.clamp(after, 0, Integer.MAX_VALUE)))
+                .stream()
+                .map(TrafficChartPoint::of)
+                .toList();
+    }
+}

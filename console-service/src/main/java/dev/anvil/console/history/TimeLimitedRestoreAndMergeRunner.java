@@ -1,0 +1,29 @@
+package dev.anvil.console.history;
+
+import dev.anvil.client.history.BucketChangeInfo;
+import dev.anvil.client.history.DifferencePages;
+import dev.anvil.client.history.PendingBucketChange;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Previews and executes changes of many objects within the time that a request to the console may take. */
+public final class TimeLimitedRestoreAndMergeRunner {
+    /** A page compares about 1,000 keys. */
+    private static final int MAX_PAGES = 50;
+
+    /** The server answers each request for the progress after two seconds. */
+    private static final int MAX_POLLS = 10;
+
+    private TimeLimitedRestoreAndMergeRunner() {}
+
+    /** Returns the first pages of a dry run. The summary says whether more exist. */
+    public static DifferencePages.Summary preview(PendingBucketChange change, int maxListed) {
+        AtomicInteger pages = new AtomicInteger();
+        return change.dryRun().summarize(maxListed, _ -> pages.incrementAndGet() < MAX_PAGES);
+    }
+
+    /** Starts a change and waits for its end. A large one may still be prepared, or be visible already. */
+    static BucketChangeInfo run(PendingBucketChange change) {
+        AtomicInteger polls = new AtomicInteger();
+        return change.await(change.start(), _ -> polls.incrementAndGet() <= MAX_POLLS);
+    }
+}

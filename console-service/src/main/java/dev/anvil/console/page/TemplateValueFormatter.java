@@ -1,0 +1,70 @@
+package dev.anvil.console.page;
+
+import dev.anvil.client.history.HumanDurationFormat;
+import dev.anvil.model.PointInTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Formats values in templates, as {@code format}. */
+public final class TemplateValueFormatter {
+    private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm 'UTC'", Locale.ENGLISH)
+            .withZone(ZoneOffset.UTC);
+
+    /** Formats a size with three digits, for example {@code 1.25 GiB}. */
+    public String bytes(long bytes) {
+        double value = bytes;
+        int unit = 0;
+        while (value >= 1_000 && unit < UNITS.length - 1) {
+            value /= 1_024;
+            unit++;
+        }
+        String digits = unit == 0 ? "%.0f" : value < 10 ? "%.2f" : value < 100 ? "%.1f" : "%.0f";
+        return String.format(Locale.ROOT, digits, value) + " " + UNITS[unit];
+    }
+
+    public String count(long number) {
+        return String.format(Locale.ENGLISH, "%,d", number);
+    }
+
+    /** Returns a noun in the singular or plural with its number. */
+    public String count(long number, String singular, String plural) {
+        return count(number) + " " + (number == 1 ? singular : plural);
+    }
+
+    /** Returns the letter that stands for a person. Of TENANT/NAME and ROLE/SESSION, the last part counts. */
+    public String initial(String name) {
+        String own = name.substring(name.lastIndexOf('/') + 1);
+        return own.isEmpty() ? "?" : Character.toString(own.codePointAt(0)).toUpperCase(Locale.ROOT);
+    }
+
+    /** Formats a time in UTC. Scripts replace the text of {@code <time>} by the time in the reader's zone. */
+    public String time(Instant time) {
+        return TIME.format(time);
+    }
+
+    /** Formats a duration without rounding, for example {@code 36 hours}. */
+    public String exactDuration(Duration duration) {
+        return HumanDurationFormat.format(duration);
+    }
+
+    /** Returns the time of a point in time, or null for a snapshot. */
+    public @Nullable Instant timeOf(PointInTime point) {
+        return point instanceof PointInTime.Time(Instant time) ? time : null;
+    }
+
+    public String duration(Duration duration) {
+        long seconds = duration.toSeconds();
+        if (seconds < 120) {
+            return seconds + " s";
+        }
+        if (seconds < 7_200) {
+            return seconds / 60 + " min";
+        }
+        return seconds < 172_800 ? seconds / 3_600 + " h" : seconds / 86_400 + " days";
+    }
+}

@@ -1,0 +1,103 @@
+package dev.anvil.console.iam;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.anvil.client.RequestInfo.DenialInfo;
+import dev.anvil.console.page.ProblemException;
+import dev.anvil.model.AppPolicy;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class FolderPermissionTest {
+    @ParameterizedTest
+    @EnumSource
+    void storedDocumentIsShownAsTheSameSentence(FolderPermission.Level level) {
+        for (FolderPermission grant : List.of(
+                FolderPermission.of(level, "team-files", "/what?/${x}"),
+                FolderPermission.of(level, "team-files", ""),
+                FolderPermission.of(level, "*", ""))) {
+            assertThat(PolicyLinter.check(grant.document(), false)).isEmpty();
+            assertThat(grant.name()).matches("[A-Za-z0-9-]{1,128}");
+            assertThat(PolicySummary.of("", PolicyFormatter.format(grant.document()))
+                            .sentences())
+                    .containsExactly("May " + grant.text());
+        }
+    }
+
+    @Test
+    void editedDocumentIsNotShownAsAGrant() {
+        String edited = FolderPermission.of(FolderPermission.Level.UPLOAD, "inbox", "")
+                .document()
+                .replace("s3:PutObject", "s3:*");
+
+        assertThat(PolicySummary.of("", edited).sentences().getFirst())
+                .startsWith("Allows s3:*, ")
+                .endsWith(" on inbox/*");
+        assertThat(PolicySummary.of("", new AppPolicy("*", "*").document()).sentences())
+                .containsExactly("Allows everything");
+    }
+
+    @Test
+    void examplesOfTheEditorAreGrants() {
+        assertThat(PolicyExamples.IDENTITY_POLICIES.values())
+                .extracting(example -> PolicySummary.of("", example).sentences().getFirst())
+                .startsWith("May read BUCKET", "May read and write BUCKET/FOLDER/");
+        assertThat(PolicyExamples.IDENTITY_POLICIES.get("A home folder for each user"))
+                .contains("\"s3:prefix\": \"home/${aws:username}/*\"");
+    }
+
+    @Test
+    void folderDoesNotIncludeItsNeighbours() {
+        assertThat(FolderPermission.of(FolderPermission.Level.MANAGE, "team-files", "carla")
+                        .document())
+                .contains("team-files/carla/*", "\"s3:prefix\":\"carla/*\"")
+                .containsOnlyOnce("s3:*");
+        assertThatThrownBy(() -> FolderPermission.of(FolderPermission.Level.READ, "*", "carla"))
+                .isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> FolderPermission.of(FolderPermission.Level.READ, "team*", ""))
+                .isInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void proposalsTakeTheWildcardsOfAClientLiterally() {
+        DenialInfo read = new DenialInfo("s3:GetObject", "arn:aws:s3:::photos/*/*", false, "", "", "", true);
+        DenialInfo listing = new DenialInfo("s3:ListBucket", "arn:aws:s3:::photos", false, "?/a", "", "", true);
+
+        assertThat(PolicyForDeniedRequest.of(read).getFirst().document()).contains("photos/${*}/${*}\"");
+        assertThat(PolicyForDeniedRequest.of(read).getLast().document()).contains("photos/${*}/*\"");
+        assertThat(PolicyForDeniedRequest.of(listing).getFirst().document())
+                .contains("StringEquals\":{\"s3:prefix\":\"${?}/a\"");
+        assertThat(PolicyForDeniedRequest.of(listing).getLast().document())
+                .contains("StringLike\":{\"s3:prefix\":\"${?}/*\"");
+    }
+
+    @Test
+    void proposalsWarnIfTheyReachBeyondTheRequest() {
+        DenialInfo read = new DenialInfo("s3:GetObject", "arn:aws:s3:::photos/a", false, "", "", "", true);
+        DenialInfo policy = new DenialInfo("s3:PutBucketPolicy", "arn:aws:s3:::photos", false, "", "", "", true);
+
+        assertThat(PolicyForDeniedRequest.warnings(read, false)).isEmpty();
+        assertThat(PolicyForDeniedRequest.warnings(read, true))
+                .singleElement()
+                .asString()
+                .contains("all of its sessions");
+        assertThat(PolicyForDeniedRequest.warnings(policy, false))
+                .singleElement()
+                .asString()
+                .contains("all files");
+    }
+
+    @Test
+    void chosenTenantStaysInTheLinksOfAccess() {
+        assertThat(ChosenTenantFilter.withTenant("/access/users/bob", "a&b"))
+                .isEqualTo("/access/users/bob?tenant=a%26b");
+        assertThat(ChosenTenantFilter.withTenant("/access/policy?arn=x", "acme"))
+                .endsWith("?arn=x&tenant=acme");
+        assertThat(ChosenTenantFilter.withTenant("/access/users?tenant=other", "acme"))
+                .endsWith("=other");
+        assertThat(ChosenTenantFilter.withTenant("/buckets", "acme")).isEqualTo("/buckets");
+    }
+}

@@ -1,0 +1,359 @@
+package dev.anvil.gateway.admission;
+
+import dev.anvil.model.AppId;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the memory of all S3 and gRPC requests that transfer data: a request acquires places for the memory that it
+ * may use. If none is free, it waits briefly and is then refused as retryable.
+ *
+ * <p>A released place goes to the waiting app that has the fewest places (<a
+ * href="https://en.wikipedia.org/wiki/Max-min_fairness">max-min fairness</a>), among equals to the one
+ * that has waited for longest. An app can use nearly all places while no other app waits; the last ones are reserved
+ * for apps with few places, which would otherwise wait until a large upload ends. Anonymous requests count as one app,
+ * which can use at most half of the places.
+ *
+ * <p>While a request waits, slow transfers are ended for it, so that clients that send a byte now and then cannot block
+ * others. {@link SlowTransferAbortThreshold} defines which ones.
+ */
+public final class FairRequestMemoryLimiter {
+    /** The number of places for a gRPC upload, which also buffers 1 MiB and a chunk of up to 4 MiB. */
+    public static final int GRPC_UPLOAD = 3;
+
+    /** The additional places for a query of S3 Select, whose memory depends on the content of the object. */
+    public static final int QUERY = 16;
+
+    /** How many times a waiting request checks for a slow transfer to end. */
+    private static final int EVICTION_CHECKS = 20;
+
+    /** The maximum number of transfers that are ended for one waiting request. */
+    private static final int MAX_EVICTIONS = 4;
+
+    private static final Duration STUCK_AFTER = Duration.ofSeconds(5);
+    private static final long NOT_FULL = 0;
+
+    private final int capacity;
+    /** The number of places for apps with few of them. */
+    private final int reserved;
+
+    private final Duration timeout;
+    private final MinRate minRate;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Client anonymous;
+    /** Apps with places or waiting requests. */
+    private final Map<AppId, Client> apps = new HashMap<>();
+
+    private final Set<Client> queued = new HashSet<>();
+    private final Condition released = lock.newCondition();
+    private int free;
+    private int waiting;
+    private long arrivals;
+    /** When the first request started to wait since a place was last released. */
+    private long fullSinceNanos = NOT_FULL;
+
+    public FairRequestMemoryLimiter(int places, Duration timeout, MinRate minRate) {
+        this.capacity = places;
+        this.reserved = places / 8;
+        this.free = places;
+        this.timeout = timeout;
+        this.minRate = minRate;
+        this.anonymous = new Client(null, Math.max(1, places / 2));
+    }
+
+    /** An app, or all anonymous clients together. */
+    private static final class Client {
+        private final @Nullable AppId app;
+        private final int limit;
+        private final Set<Place> places = new HashSet<>();
+        private final Queue<Waiter> waiters = new ArrayDeque<>();
+        private int held;
+
+        Client(@Nullable AppId app, int limit) {
+            this.app = app;
+            this.limit = limit;
+        }
+    }
+
+    private static final class Waiter {
+        private final Place place;
+        private final Condition changed;
+        private final long arrival;
+        private boolean admitted;
+
+        Waiter(Place place, Condition changed, long arrival) {
+            this.place = place;
+            this.changed = changed;
+            this.arrival = arrival;
+        }
+    }
+
+    /** The places of a request, which {@link #close} releases. */
+    public final class Place implements AutoCloseable {
+        private final Client client;
+        private final int count;
+        private final SlowTransferDetector transfer;
+
+        private Place(Client client, int count, SlowTransferDetector transfer) {
+            this.client = client;
+            this.count = count;
+            this.transfer = transfer;
+        }
+
+        @Override
+        public void close() {
+            lock.lock();
+            try {
+                if (client.places.remove(this)) {
+                    client.held -= count;
+                    free += count;
+                    fullSinceNanos = NOT_FULL;
+                    admitWaiting();
+                    released.signalAll();
+                    removeIfUnused(client);
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    public SlowTransferDetector transfer(SlowTransferDetector.Connection connection) {
+        return new SlowTransferDetector(minRate, connection, System::nanoTime);
+    }
+
+    public Place enter(AppId app, SlowTransferDetector transfer) {
+        return enter(app, transfer, 1);
+    }
+
+    public Place enter(AppId app, SlowTransferDetector transfer, int count) {
+        lock.lock();
+        try {
+            return take(apps.computeIfAbsent(app, id -> new Client(id, capacity)), transfer, Math.min(count, capacity));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * For a request that already has a place and needs many more. It waits until all of them are free, without keeping
+     * other requests from taking them.
+     */
+    public Place enterWhenFree(AppId app, SlowTransferDetector transfer, int count) {
+        int needed = Math.clamp(capacity - reserved - 1L, 0, count);
+        lock.lock();
+        try {
+            long left = timeout.toNanos();
+            while (!queued.isEmpty() || free < needed + reserved) {
+                if (left <= 0) {
+                    throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
+                }
+                left = released.awaitNanos(left);
+            }
+            Place place = new Place(apps.computeIfAbsent(app, id -> new Client(id, capacity)), needed, transfer);
+            admit(place);
+            return place;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new S3ErrorException(S3ErrorCode.SERVICE_UNAVAILABLE);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** For unsigned requests. */
+    public Place enterAnonymously(SlowTransferDetector transfer) {
+        lock.lock();
+        try {
+            return take(anonymous, transfer, 1);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Place take(Client client, SlowTransferDetector transfer, int count) {
+        Place place = new Place(client, count, transfer);
+        if (queued.isEmpty() && mayEnter(client)) {
+            admit(place);
+            return place;
+        }
+        if (keepsDataWhileWaiting(place) && waitersWithData(client) >= capacity) {
+            throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
+        }
+        Waiter waiter = new Waiter(place, lock.newCondition(), ++arrivals);
+        client.waiters.add(waiter);
+        queued.add(client);
+        waiting++;
+        try {
+            admitWaiting();
+            await(waiter);
+            return place;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new S3ErrorException(S3ErrorCode.SERVICE_UNAVAILABLE);
+        } finally {
+            if (!waiter.admitted) {
+                leaveQueue(waiter);
+                removeIfUnused(client);
+            }
+        }
+    }
+
+    /** These requests use memory while they wait, for the data that they have already sent. */
+    private boolean keepsDataWhileWaiting(Place place) {
+        return place.client == anonymous || place.count > 1;
+    }
+
+    private long waitersWithData(Client client) {
+        return client.waiters.stream()
+                .filter(waiter -> keepsDataWhileWaiting(waiter.place))
+                .count();
+    }
+
+    private void await(Waiter waiter) throws InterruptedException {
+        int evicted = 0;
+        for (int i = 0; i < EVICTION_CHECKS; i++) {
+            if (!waiter.admitted) {
+                if (fullSinceNanos == NOT_FULL && free <= 0) {
+                    fullSinceNanos = System.nanoTime() | 1;
+                }
+                if (evicted < MAX_EVICTIONS && evictSlowest(waiter.place.client)) {
+                    evicted++;
+                }
+            }
+            long left = timeout.toNanos() / EVICTION_CHECKS;
+            while (!waiter.admitted && left > 0) {
+                left = waiter.changed.awaitNanos(left);
+            }
+            if (waiter.admitted) {
+                return;
+            }
+        }
+        throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
+    }
+
+    /**
+     * The last free place is enough for a request that needs several, so that no place stays unused while it waits for
+     * more.
+     */
+    private boolean mayEnter(Client client) {
+        int unavailable = client.held < capacity / 4 ? 0 : reserved;
+        return free > unavailable && client.held < client.limit;
+    }
+
+    private void admit(Place place) {
+        free -= place.count;
+        place.client.held += place.count;
+        place.client.places.add(place);
+    }
+
+    private void admitWaiting() {
+        while (free > 0) {
+            Optional<Waiter> next = queued.stream()
+                    .filter(this::mayEnter)
+                    .min(Comparator.<Client>comparingInt(client -> client.held)
+                            .thenComparingLong(client -> client.waiters.element().arrival))
+                    .map(client -> client.waiters.element());
+            if (next.isEmpty()) {
+                return;
+            }
+            Waiter waiter = next.get();
+            leaveQueue(waiter);
+            admit(waiter.place);
+            waiter.admitted = true;
+            waiter.changed.signal();
+        }
+    }
+
+    private void leaveQueue(Waiter waiter) {
+        Client client = waiter.place.client;
+        if (client.waiters.remove(waiter)) {
+            waiting--;
+        }
+        if (client.waiters.isEmpty()) {
+            queued.remove(client);
+        }
+    }
+
+    private void removeIfUnused(Client client) {
+        if (client.app != null && client.places.isEmpty() && client.waiters.isEmpty()) {
+            apps.remove(client.app);
+        }
+    }
+
+    /** Ends the slowest transfer if it is slow enough. Returns whether there was one. */
+    private boolean evictSlowest(Client waitingClient) {
+        Optional<SlowTransferDetector> slowest = slowest(anonymous, SlowTransferAbortThreshold.ANONYMOUS);
+        if (slowest.isEmpty() && waitingClient != anonymous) {
+            slowest = apps.values().stream()
+                    .flatMap(client -> slowest(client, thresholdFor(client, waitingClient)).stream())
+                    .min(SlowTransferDetector.SLOWEST_FIRST);
+        }
+        slowest.ifPresent(SlowTransferDetector::evict);
+        return slowest.isPresent();
+    }
+
+    private SlowTransferAbortThreshold thresholdFor(Client client, Client waitingClient) {
+        return client != waitingClient && client.held > capacity / 2 && waitingClient.held < client.held
+                ? SlowTransferAbortThreshold.OF_APP_WITH_MOST_PLACES
+                : SlowTransferAbortThreshold.SIGNED;
+    }
+
+    private static Optional<SlowTransferDetector> slowest(Client client, SlowTransferAbortThreshold threshold) {
+        return client.places.stream()
+                .map(place -> place.transfer)
+                .filter(transfer -> !transfer.isEvicted() && transfer.isBelow(threshold))
+                .min(SlowTransferDetector.SLOWEST_FIRST);
+    }
+
+    /** Describes why no request is served: all places have been taken for some seconds. */
+    public Optional<String> problem() {
+        lock.lock();
+        try {
+            long seconds =
+                    fullSinceNanos == NOT_FULL ? 0 : TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fullSinceNanos);
+            return seconds < STUCK_AFTER.toSeconds() || free > 0
+                    ? Optional.empty()
+                    : Optional.of("all " + capacity + " request slots are in use, and none was released for " + seconds
+                            + " seconds");
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    public int limit() {
+        return capacity;
+    }
+
+    public int waiting() {
+        lock.lock();
+        try {
+            return waiting;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    public int placesInUse() {
+        lock.lock();
+        try {
+            return capacity - free;
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package dev.anvil.gateway.catalogue;
+
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.model.BucketId;
+import org.jspecify.annotations.Nullable;
+
+/** Buckets without a name, in which objects are collected that become visible in another bucket at once. */
+public interface StagingBucketCatalogue {
+    /** The catalogue deletes the bucket after a day if it is neither published nor deleted. */
+    BucketId create();
+
+    /**
+     * Returns when all objects are visible in the target.
+     *
+     * @param retention of the new versions, or null
+     * @param caller for the audit log
+     */
+    void publish(BucketId staging, Bucket target, @Nullable Retention retention, String caller);
+
+    void delete(BucketId staging);
+}

@@ -1,0 +1,110 @@
+package dev.anvil.gateway.grpc;
+
+import dev.anvil.admin.v1.CountNodeShardsResponse;
+import dev.anvil.admin.v1.DriveShards;
+import dev.anvil.membership.v1.ClusterView;
+import dev.anvil.membership.v1.Drive;
+import dev.anvil.membership.v1.GetViewRequest;
+import dev.anvil.membership.v1.Node;
+import dev.anvil.membership.v1.NodeState;
+import dev.anvil.membership.v1.SetNodeStateRequest;
+import dev.anvil.metadata.v1.CountShardsRequest;
+import dev.anvil.metadata.v1.NoteChangeRequest;
+import dev.anvil.metadata.v1.NoteChangeResponse;
+import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.failure.ServiceFailure.Kind;
+import java.util.List;
+
+/** Counts the shards on the drives of a node, and prevents the removal of a node that still has some. */
+final class NodeDrainAndRemovalHandler {
+    private final AdminBackendClients backends;
+
+    NodeDrainAndRemovalHandler(AdminBackendClients backends) {
+        this.backends = backends;
+    }
+
+    CountNodeShardsResponse countShards(String node) {
+        List<String> drives = services(node).stream()
+                .flatMap(service -> service.getDrivesList().stream())
+                .map(Drive::getDriveId)
+                .distinct()
+                .toList();
+        List<Long> counts = backends.shardCounts()
+                .countShards(
+                        CountShardsRequest.newBuilder().addAllDriveIds(drives).build())
+                .getCountsList();
+        CountNodeShardsResponse.Builder response = CountNodeShardsResponse.newBuilder();
+        for (int i = 0; i < drives.size(); i++) {
+            response.addDrives(
+                    DriveShards.newBuilder().setDriveId(drives.get(i)).setShards(counts.get(i)));
+        }
+        return response.build();
+    }
+
+    /** Finds all services of a node by its own id, that of one of its services, or its name. */
+    private List<Node> services(String node) {
+        List<Node> all = backends.membership()
+                .getView(GetViewRequest.getDefaultInstance())
+                .getNodesList();
+        List<Node> withId = all.stream()
+                .filter(service -> service.getNodeId().equals(node)
+                        || service.getProcessNodeId().equals(node))
+                .toList();
+        List<Node> services = withId.isEmpty()
+                ? all.stream().filter(service -> service.getName().equals(node)).toList()
+                : withId;
+        if (services.stream().map(NodeDrainAndRemovalHandler::nodeId).distinct().count() > 1) {
+            throw new ServiceFailure(
+                    Kind.INVALID,
+                    "AMBIGUOUS_NAME",
+                    "several nodes have the name '" + node + "': give the id from `anvil admin nodes list`");
+        }
+        if (services.isEmpty()) {
+            throw new ServiceFailure(
+                    Kind.NOT_FOUND,
+                    "NO_SUCH_NODE",
+                    "unknown node '" + node + "': list the nodes with `anvil admin nodes list`");
+        }
+        return services;
+    }
+
+    private static String nodeId(Node service) {
+        return service.getProcessNodeId().isEmpty() ? service.getNodeId() : service.getProcessNodeId();
+    }
+
+    ClusterView setState(SetNodeStateRequest named) {
+        List<Node> services = services(named.getNodeId());
+        SetNodeStateRequest request = services.getFirst().getName().equals(named.getNodeId())
+                ? named.toBuilder().setNodeId(nodeId(services.getFirst())).build()
+                : named;
+        if (request.getState() == NodeState.NODE_STATE_DECOMMISSIONED && !request.getAcceptLoss()) {
+            long shards = countShards(request.getNodeId()).getDrivesList().stream()
+                    .mapToLong(DriveShards::getShards)
+                    .sum();
+            if (shards > 0) {
+                throw new ServiceFailure(
+                        Kind.PRECONDITION,
+                        "NOT_EMPTY",
+                        "objects have " + shards + " shards on the drives of node " + request.getNodeId()
+                                + ": drain the node first and wait until it has no shards, or accept the loss; the shards are then reconstructed"
+                                + " from the other drives");
+            }
+        }
+        recordChange(request, services.getFirst().getName());
+        return backends.membership().setNodeState(request);
+    }
+
+    /**
+     * Called before the change, because the audit log is in another service: an entry without a change is better than a
+     * change without an entry.
+     */
+    private void recordChange(SetNodeStateRequest request, String name) {
+        NoteChangeResponse _ = backends.audit()
+                .noteChange(NoteChangeRequest.newBuilder()
+                        .setAction("node.state")
+                        .setSubject(name.isEmpty() ? request.getNodeId() : name + " (" + request.getNodeId() + ")")
+                        .setDetail(request.getState().name().replace("NODE_STATE_", "")
+                                + (request.getAcceptLoss() ? ", loss accepted" : ""))
+                        .build());
+    }
+}

@@ -1,0 +1,14 @@
+package dev.anvil.gateway.http.oneport;
+
+import dev.anvil.runtime.tls.ClusterTls;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Lets other nodes use the shared port to reach the services of this process. Their connections start with TLS, and
+ * are relayed after they have presented a certificate of the cluster.
+ *
+ * @param server the local address of the server for other nodes; empty until it has started
+ */
+public record InterNodeRelayTarget(ClusterTls tls, Supplier<Optional<InetSocketAddress>> server) {}

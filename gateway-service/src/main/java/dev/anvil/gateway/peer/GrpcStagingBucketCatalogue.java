@@ -1,0 +1,96 @@
+package dev.anvil.gateway.peer;
+
+import com.google.protobuf.Timestamp;
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.ChangeOptions;
+import dev.anvil.api.v1.GetChangeRequest;
+import dev.anvil.api.v1.HistoryServiceGrpc;
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.attribute.RetentionMode;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.peer.CatalogueCallExecutor;
+import dev.anvil.catalogue.peer.IdBytesConverter;
+import dev.anvil.gateway.catalogue.StagingBucketCatalogue;
+import dev.anvil.metadata.v1.CreateStagingBucketRequest;
+import dev.anvil.metadata.v1.HistoryCatalogueGrpc;
+import dev.anvil.metadata.v1.PublishStagingBucketRequest;
+import dev.anvil.metadata.v1.StagingBucket;
+import dev.anvil.model.BucketId;
+import dev.anvil.runtime.credential.AuditActorContext;
+import dev.anvil.runtime.failure.RefusalReason;
+import io.grpc.Channel;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Accesses staging buckets through the metadata service. */
+@Component
+final class GrpcStagingBucketCatalogue implements StagingBucketCatalogue {
+    /** A change waits for another one in the same bucket, and then for its own first pages. */
+    private static final Duration PUBLISH_WAIT = Duration.ofSeconds(20);
+
+    /** Each call waits two seconds. */
+    private static final int MAX_POLLS = 150;
+
+    private final HistoryCatalogueGrpc.HistoryCatalogueBlockingStub catalogue;
+    private final HistoryServiceGrpc.HistoryServiceBlockingStub history;
+
+    GrpcStagingBucketCatalogue(Channel channel) {
+        this.catalogue = HistoryCatalogueGrpc.newBlockingStub(channel);
+        this.history = HistoryServiceGrpc.newBlockingStub(channel);
+    }
+
+    @Override
+    public BucketId create() {
+        return IdBytesConverter.bucket(CatalogueCallExecutor.callWithRetries(
+                        () -> catalogue.createStagingBucket(CreateStagingBucketRequest.getDefaultInstance()))
+                .getBucketId());
+    }
+
+    @Override
+    public void publish(BucketId staging, Bucket target, @Nullable Retention retention, String caller) {
+        BucketChange change = start(staging, target, retention, caller);
+        GetChangeRequest progress = GetChangeRequest.newBuilder()
+                .setBucket(target.name().value())
+                .setTenantId(target.tenant().toString())
+                .setChangeId(change.getChangeId())
+                .build();
+        for (int poll = 0; poll < MAX_POLLS && change.getState() == BucketChange.State.PREPARING; poll++) {
+            change = CatalogueCallExecutor.callWithRetries(() -> history.getChange(progress));
+        }
+        switch (change.getState()) {
+            case APPLYING, DONE -> {}
+            case CONFLICT -> throw RefusalReason.CONFLICT.failure("other clients have changed the same keys");
+            default -> throw RefusalReason.CATALOGUE_AWAY.failure("the objects are not visible yet");
+        }
+    }
+
+    private BucketChange start(BucketId staging, Bucket target, @Nullable Retention retention, String caller) {
+        ChangeOptions.Builder options = ChangeOptions.newBuilder();
+        if (retention != null) {
+            Instant until = retention.until();
+            options.setComplianceMode(retention.mode() == RetentionMode.COMPLIANCE)
+                    .setRetainUntil(Timestamp.newBuilder()
+                            .setSeconds(until.getEpochSecond())
+                            .setNanos(until.getNano()));
+        }
+        PublishStagingBucketRequest request = PublishStagingBucketRequest.newBuilder()
+                .setStagingBucketId(IdBytesConverter.of(staging))
+                .setTargetBucketId(IdBytesConverter.of(target.id()))
+                .setOptions(options)
+                .build();
+        return CatalogueCallExecutor.callOnce(
+                catalogue.withInterceptors(AuditActorContext.clientInterceptor(caller)),
+                PUBLISH_WAIT,
+                stub -> stub.publishStagingBucket(request));
+    }
+
+    @Override
+    public void delete(BucketId staging) {
+        StagingBucket request = StagingBucket.newBuilder()
+                .setBucketId(IdBytesConverter.of(staging))
+                .build();
+        CatalogueCallExecutor.callWithRetries(() -> catalogue.deleteStagingBucket(request));
+    }
+}

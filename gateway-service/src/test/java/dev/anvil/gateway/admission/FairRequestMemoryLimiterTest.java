@@ -1,0 +1,320 @@
+package dev.anvil.gateway.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.anvil.model.AppId;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+
+class FairRequestMemoryLimiterTest {
+    private static final AppId APP = AppId.create();
+    private static final AppId OTHER = AppId.create();
+    private static final Duration SHORT = Duration.ofMillis(40);
+    private static final Duration LONG = Duration.ofSeconds(30);
+
+    private final AtomicLong nanos = new AtomicLong(1);
+
+    /** A transfer that gives its place back when it is ended. */
+    private final class Upload {
+        final SlowTransferDetector transfer = new SlowTransferDetector(MinRate.NONE, _ -> leave(), nanos::get);
+        private final FairRequestMemoryLimiter.Place place;
+
+        Upload(Function<SlowTransferDetector, FairRequestMemoryLimiter.Place> admission) {
+            place = admission.apply(transfer);
+        }
+
+        Upload receives(int bytes, int seconds) {
+            transfer.startWait();
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(seconds));
+            transfer.endWait(bytes);
+            return this;
+        }
+
+        void leave() {
+            place.close();
+        }
+    }
+
+    private Upload upload(FairRequestMemoryLimiter admission, AppId app) {
+        return new Upload(transfer -> admission.enter(app, transfer));
+    }
+
+    private FairRequestMemoryLimiter.Place enter(FairRequestMemoryLimiter admission, AppId app, int count) {
+        return admission.enter(app, transfer(), count);
+    }
+
+    /** Returns when the request waits. */
+    private Thread waiting(FairRequestMemoryLimiter admission, AppId app, Runnable admitted) {
+        return waiting(admission, app, 1, admitted);
+    }
+
+    private Thread waiting(FairRequestMemoryLimiter admission, AppId app, int count, Runnable admitted) {
+        int before = admission.waiting();
+        Thread thread = Thread.ofVirtual().start(() -> {
+            FairRequestMemoryLimiter.Place _ = enter(admission, app, count);
+            admitted.run();
+        });
+        while (admission.waiting() == before && thread.isAlive()) {
+            Thread.onSpinWait();
+        }
+        return thread;
+    }
+
+    @Test
+    void refusesARequestWhenAllPlacesAreTaken() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(3, SHORT, MinRate.NONE);
+        FairRequestMemoryLimiter.Place first = enter(admission, APP, 1);
+        FairRequestMemoryLimiter.Place second = enter(admission, APP, 2);
+        assertThat(admission.placesInUse()).isEqualTo(3);
+        assertSlowDown(() -> enter(admission, APP, 1));
+        first.close();
+        first.close();
+        second.close();
+        assertThat(admission.placesInUse()).isZero();
+        enter(admission, APP, 100);
+        assertThat(admission.placesInUse()).isEqualTo(3);
+        assertThat(admission.waiting()).isZero();
+    }
+
+    @Test
+    void lastPlacesAreReservedForAppsWithFewPlaces() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(8, SHORT, MinRate.NONE);
+        for (int i = 0; i < 7; i++) {
+            enter(admission, APP, 1);
+        }
+        assertSlowDown(() -> enter(admission, APP, 1));
+        enter(admission, OTHER, 1);
+        assertThat(admission.placesInUse()).isEqualTo(8);
+    }
+
+    /** Otherwise a request that waits for a second place would block the first one for all others. */
+    @Test
+    void requestThatNeedsTwoPlacesIsAdmittedToTheLastOne() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(2, SHORT, MinRate.NONE);
+        FairRequestMemoryLimiter.Place first = enter(admission, APP, 1);
+        FairRequestMemoryLimiter.Place second = enter(admission, APP, 2);
+        assertSlowDown(() -> enter(admission, APP, 1));
+        first.close();
+        assertSlowDown(() -> enter(admission, APP, 1));
+        second.close();
+        assertThat(admission.placesInUse()).isZero();
+    }
+
+    @Test
+    void aQueryWaitsForAllItsPlacesWithoutDelayingOthers() throws InterruptedException {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(8, LONG, MinRate.NONE);
+        FairRequestMemoryLimiter.Place request = enter(admission, APP, 1);
+        FairRequestMemoryLimiter.Place other = enter(admission, OTHER, 1);
+        Thread query = Thread.ofVirtual().start(() -> admission.enterWhenFree(APP, transfer(), 6));
+        while (query.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+        enter(admission, OTHER, 1).close();
+        assertThat(admission.placesInUse()).isEqualTo(2);
+        other.close();
+        assertThat(query.join(LONG)).isTrue();
+        assertThat(admission.placesInUse()).isEqualTo(7);
+        request.close();
+    }
+
+    @Test
+    void aQueryIsRefusedIfItsPlacesDoNotBecomeFree() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(8, SHORT, MinRate.NONE);
+        enter(admission, APP, 1);
+        enter(admission, OTHER, 1);
+        assertSlowDown(() -> admission.enterWhenFree(APP, transfer(), 6));
+        assertThat(admission.placesInUse()).isEqualTo(2);
+    }
+
+    @Test
+    void onlyRequestsThatKeepDataCountForTheLimitOfWaitingUploads() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(2, LONG, MinRate.NONE);
+        enter(admission, APP, 2);
+        List<Thread> waiters = List.of(
+                waiting(admission, APP, () -> {}),
+                waiting(admission, APP, () -> {}),
+                waiting(admission, APP, FairRequestMemoryLimiter.GRPC_UPLOAD, () -> {}),
+                waiting(admission, APP, FairRequestMemoryLimiter.GRPC_UPLOAD, () -> {}));
+        assertThat(admission.waiting()).isEqualTo(4);
+        assertSlowDown(() -> enter(admission, APP, FairRequestMemoryLimiter.GRPC_UPLOAD));
+        assertThat(admission.waiting()).isEqualTo(4);
+        waiters.forEach(Thread::interrupt);
+    }
+
+    @Test
+    void waitingRequestGetsThePlaceThatBecomesFree() throws InterruptedException {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(1, LONG, MinRate.NONE);
+        FairRequestMemoryLimiter.Place first = enter(admission, APP, 1);
+        assertThat(admission.waiting()).isZero();
+        Thread waiting = waiting(admission, APP, () -> {});
+        assertThat(admission.placesInUse()).isEqualTo(admission.limit());
+        first.close();
+        assertThat(waiting.join(LONG)).isTrue();
+        assertThat(admission.placesInUse()).isEqualTo(1);
+        assertThat(admission.waiting()).isZero();
+    }
+
+    @Test
+    void freePlaceGoesToTheAppWithTheFewestPlaces() throws InterruptedException {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(3, LONG, MinRate.NONE);
+        FairRequestMemoryLimiter.Place first = enter(admission, APP, 1);
+        FairRequestMemoryLimiter.Place second = enter(admission, APP, 1);
+        enter(admission, APP, 1);
+        Queue<AppId> admitted = new ConcurrentLinkedQueue<>();
+        Thread same = waiting(admission, APP, () -> admitted.add(APP));
+        Thread other = waiting(admission, OTHER, () -> admitted.add(OTHER));
+        first.close();
+        assertThat(other.join(LONG)).isTrue();
+        assertThat(admitted).containsExactly(OTHER);
+        second.close();
+        assertThat(same.join(LONG)).isTrue();
+        assertThat(admitted).containsExactly(OTHER, APP);
+    }
+
+    @Test
+    void amongAppsWithEquallyManyPlacesTheFirstToWaitIsServed() throws InterruptedException {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(1, LONG, MinRate.NONE);
+        FairRequestMemoryLimiter.Place only = enter(admission, APP, 1);
+        List<AppId> apps = Stream.generate(AppId::create).limit(8).toList();
+        List<Thread> threads = new ArrayList<>();
+        Queue<AppId> admitted = new ConcurrentLinkedQueue<>();
+        for (AppId app : apps) {
+            threads.add(waiting(admission, app, () -> admitted.add(app)));
+        }
+        only.close();
+        assertThat(threads.getFirst().join(LONG)).isTrue();
+        assertThat(admitted).containsExactly(apps.getFirst());
+        threads.forEach(Thread::interrupt);
+    }
+
+    @Test
+    void anonymousRequestsLeaveHalfOfThePlaces() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(4, SHORT, MinRate.NONE);
+        admission.enterAnonymously(transfer());
+        FairRequestMemoryLimiter.Place second = admission.enterAnonymously(transfer());
+        assertSlowDown(() -> admission.enterAnonymously(transfer()));
+        enter(admission, APP, 2);
+        second.close();
+        admission.enterAnonymously(transfer());
+        assertThat(admission.placesInUse()).isEqualTo(4);
+    }
+
+    @Test
+    void slowestAnonymousTransferIsEndedBeforeSignedOnes() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(2, SHORT, MinRate.NONE);
+        Upload anonymous = new Upload(admission::enterAnonymously).receives(100, 10);
+        Upload signed = upload(admission, APP).receives(10, 10);
+        enter(admission, APP, 1);
+        assertThat(anonymous.transfer.isEvicted()).isTrue();
+        assertThat(signed.transfer.isEvicted()).isFalse();
+        // Anonymous requests end no signed ones.
+        assertSlowDown(() -> admission.enterAnonymously(transfer()));
+        assertThat(signed.transfer.isEvicted()).isFalse();
+    }
+
+    @Test
+    void slowestSignedTransferIsEndedIfAllPlacesAreTaken() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(4, SHORT, MinRate.NONE);
+        Upload slow = upload(admission, APP).receives(1_000, 10);
+        Upload slowest = upload(admission, APP).receives(10, 10);
+        Upload mobile = upload(admission, OTHER).receives(500_000, 10);
+        Upload fresh = upload(admission, OTHER).receives(0, 4);
+
+        enter(admission, APP, 1);
+        assertThat(slowest.transfer.isEvicted()).isTrue();
+        assertThat(slow.transfer.isEvicted()).isFalse();
+        enter(admission, OTHER, 1);
+        assertThat(slow.transfer.isEvicted()).isTrue();
+        assertSlowDown(() -> enter(admission, OTHER, 1));
+        assertThat(mobile.transfer.isEvicted()).isFalse();
+        assertThat(fresh.transfer.isEvicted()).isFalse();
+    }
+
+    @Test
+    void noTransferIsEndedWhileThereAreFreePlaces() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(3, SHORT, MinRate.NONE);
+        Upload slow = upload(admission, APP).receives(1, 50);
+        enter(admission, OTHER, 2);
+        assertThat(slow.transfer.isEvicted()).isFalse();
+    }
+
+    @Test
+    void transferOfAnAppWithMoreThanHalfOfThePlacesIsEndedForOtherApps() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(4, SHORT, MinRate.NONE);
+        for (int i = 0; i < 4; i++) {
+            upload(admission, APP).receives(500_000 + i, 10);
+        }
+        assertSlowDown(() -> enter(admission, APP, 1));
+        enter(admission, OTHER, 1);
+        enter(admission, OTHER, 1);
+        // Each has half now.
+        assertSlowDown(() -> enter(admission, OTHER, 1));
+    }
+
+    @Test
+    void rateExcludesDelaysOfTheGateway() {
+        SlowTransferDetector transfer = new SlowTransferDetector(
+                new MinRate(1_000, Duration.ofSeconds(5)), SlowTransferDetector.Connection.NONE, nanos::get);
+        transfer.startWait();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(4));
+        transfer.endWait(1);
+        assertThat(transfer.isTooSlow()).isFalse();
+        // Simulates a delay on the gateway.
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(100));
+        assertThat(transfer.isTooSlow()).isFalse();
+        transfer.startWait();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(2));
+        transfer.endWait(1);
+        assertThat(transfer.isTooSlow()).isTrue();
+        transfer.startWait();
+        transfer.endWait(10_000);
+        assertThat(transfer.isTooSlow()).isFalse();
+    }
+
+    @Test
+    void slowTransferIsDetectedAfterAFastStart() {
+        SlowTransferDetector transfer = new SlowTransferDetector(
+                new MinRate(1_000, Duration.ofSeconds(5)), SlowTransferDetector.Connection.NONE, nanos::get);
+        transfer.startWait();
+        transfer.endWait(1 << 30);
+        transfer.startWait();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(6));
+        assertThat(transfer.isTooSlow()).isTrue();
+    }
+
+    @Test
+    void waitingTransferThatReportsProgressIsNotSlow() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(1, SHORT, MinRate.NONE);
+        Upload upload = upload(admission, APP);
+        upload.transfer.startWait();
+        for (int second = 0; second < 20; second++) {
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            upload.transfer.addBytes(300_000);
+        }
+        assertSlowDown(() -> enter(admission, OTHER, 1));
+        assertThat(upload.transfer.isEvicted()).isFalse();
+    }
+
+    private SlowTransferDetector transfer() {
+        return new SlowTransferDetector(MinRate.NONE, SlowTransferDetector.Connection.NONE, nanos::get);
+    }
+
+    private static void assertSlowDown(ThrowingCallable entering) {
+        assertThatThrownBy(entering)
+                .isInstanceOfSatisfying(
+                        S3ErrorException.class,
+                        error -> assertThat(error.code()).isEqualTo(S3ErrorCode.SLOW_DOWN));
+    }
+}

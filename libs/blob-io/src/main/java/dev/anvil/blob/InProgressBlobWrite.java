@@ -1,0 +1,257 @@
+package dev.anvil.blob;
+
+import dev.anvil.blob.BlobIoStatistics.Event;
+import dev.anvil.erasure.ErasureCoder;
+import dev.anvil.erasure.UnitBuffer;
+import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
+import dev.anvil.model.DriveId;
+import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.ShardPlacement;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Writes one blob to its drives. Not thread-safe. The writing thread waits for the slowest drive, which limits the
+ * speed at which the body is read.
+ *
+ * <p>A shard is <em>open</em> after its first unit, then <em>sealing</em>, then <em>sealed</em>; or it has
+ * <em>failed</em>. While the first stripe is in memory, a failed shard is restarted on the next spare drive. Later it
+ * remains failed, and the write continues as long as the quorum can be reached.
+ */
+final class InProgressBlobWrite implements AutoCloseable {
+    private final BlobIoComponents context;
+    private final BlobId blob;
+    private final RedundancyScheme scheme;
+    private final List<DriveId> drives;
+    private final Set<DriveId> failedDrives = new HashSet<>();
+
+    /** Drives that were skipped, because they could not be reached a moment ago. */
+    private final Set<DriveId> skippedDrives = new LinkedHashSet<>();
+
+    private final ErasureCoder coder;
+    private final List<RetryableShardWrite> slots = new ArrayList<>();
+    private final Deque<DriveId> spares = new ArrayDeque<>();
+    private final SingleConsumerQueue<RetryableShardWrite> settled = new SingleConsumerQueue<>();
+    private final List<String> failures = new ArrayList<>();
+    private final byte[] parity;
+
+    private UnitBuffer[] stripe = new UnitBuffer[0];
+    private int fullDrives;
+    private int unitLength;
+    private int stripes;
+    private long length;
+    private boolean started;
+    private boolean ended;
+
+    InProgressBlobWrite(
+            BlobIoComponents context, BlobId blob, RedundancyScheme scheme, List<DriveId> drives, int firstAttempt) {
+        this.context = context;
+        this.blob = blob;
+        this.scheme = scheme;
+        this.coder = context.coding().coder(scheme.data(), scheme.parity());
+        for (int slot = 0; slot < scheme.shards(); slot++) {
+            slots.add(new RetryableShardWrite(context, blob, slot, firstAttempt, settled));
+        }
+        this.drives = drives;
+        List<DriveId> unreachable = new ArrayList<>();
+        for (DriveId drive : drives) {
+            (context.drives().isLikelyReachable(drive) ? spares : unreachable).add(drive);
+        }
+        spares.addAll(unreachable);
+        if (spares.size() < scheme.writeQuorum()) {
+            throw new TooFewDrivesException(
+                    blob, scheme, spares.size(), "no more drives are available for new shards", false);
+        }
+        // With copies, the parity units are the data itself.
+        this.parity = scheme.isCopies()
+                ? new byte[0]
+                : context.buffers().acquire(scheme.parity() * context.settings().unitBytes());
+    }
+
+    /**
+     * Sends a stripe, or only the end of the blob. The caller may reuse the array when this method returns, except for
+     * the last stripe, which must not be changed before {@link #finish} returns.
+     */
+    void writeStripe(byte[] data, int bytes, boolean last) {
+        length += bytes;
+        ended = last;
+        boolean withUnit = bytes > 0;
+        if (withUnit) {
+            encode(data, bytes);
+            stripes++;
+        }
+        for (RetryableShardWrite slot : slots) {
+            if (started) {
+                continueWriting(slot, withUnit);
+            } else {
+                start(slot, withUnit);
+            }
+        }
+        if (!started) {
+            retrySkippedDrives(withUnit);
+        }
+        started = true;
+        requireQuorum();
+    }
+
+    /** Tries the skipped drives if the write would otherwise fail, because they may be reachable again. */
+    private void retrySkippedDrives(boolean withUnit) {
+        if (aliveSlots() < scheme.writeQuorum() && !skippedDrives.isEmpty()) {
+            skippedDrives.forEach(context.drives()::resetFailures);
+            spares.addAll(skippedDrives);
+            slots.forEach(slot -> start(slot, withUnit));
+        }
+    }
+
+    private void encode(byte[] data, int bytes) {
+        unitLength = StripeLayout.unitLength(bytes, scheme.data());
+        Arrays.fill(data, bytes, unitLength * scheme.data(), (byte) 0);
+        stripe = new UnitBuffer[scheme.shards()];
+        for (int slot = 0; slot < stripe.length; slot++) {
+            if (slot < scheme.data()) {
+                stripe[slot] = new UnitBuffer(data, slot * unitLength);
+            } else {
+                stripe[slot] =
+                        scheme.isCopies() ? stripe[0] : new UnitBuffer(parity, (slot - scheme.data()) * unitLength);
+            }
+        }
+        if (!scheme.isCopies()) {
+            coder.encode(
+                    Arrays.copyOfRange(stripe, 0, scheme.data()),
+                    Arrays.copyOfRange(stripe, scheme.data(), stripe.length),
+                    unitLength);
+        }
+    }
+
+    private void start(RetryableShardWrite slot, boolean withUnit) {
+        while (!slot.isAlive() && slot.mayTryAgain() && !spares.isEmpty()) {
+            try {
+                slot.open(spares.remove());
+                send(slot, withUnit);
+            } catch (ShardException e) {
+                onFailure(slot, e);
+            }
+        }
+    }
+
+    private void continueWriting(RetryableShardWrite slot, boolean withUnit) {
+        if (slot.isOpen()) {
+            try {
+                send(slot, withUnit);
+            } catch (ShardException e) {
+                onFailure(slot, e);
+            }
+        }
+    }
+
+    private void send(RetryableShardWrite slot, boolean withUnit) {
+        if (withUnit) {
+            slot.append(stripe[slot.index()], unitLength, ended);
+        } else if (ended) {
+            slot.seal();
+        }
+    }
+
+    private void onFailure(RetryableShardWrite slot, ShardException failure) {
+        failedDrives.add(slot.placement().drive());
+        if (!failure.wasTried()) {
+            skippedDrives.add(slot.placement().drive());
+        }
+        fullDrives += failure.failure() == ShardFailure.DRIVE_FULL ? 1 : 0;
+        failures.add("slot " + slot.index() + " on drive " + slot.driveName() + ": " + failure.getMessage());
+        slot.fail();
+    }
+
+    /** Waits until the write quorum of shards is durable, and for a limited time for the others. */
+    BlobLayout finish() {
+        long deadline = System.nanoTime() + context.settings().sealTimeout().toNanos();
+        boolean quorum = false;
+        try {
+            while (slots.stream().anyMatch(RetryableShardWrite::isSealing)) {
+                RetryableShardWrite slot = settled.poll(deadline - System.nanoTime());
+                if (slot == null) {
+                    break;
+                }
+                slot.settle().ifPresent(failure -> failedWhileSealing(slot, failure));
+                requireQuorum();
+                if (!quorum && sealedSlots() >= scheme.writeQuorum()) {
+                    quorum = true;
+                    deadline = Math.min(
+                            deadline,
+                            System.nanoTime()
+                                    + context.settings().stragglerTimeout().toNanos());
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new TooFewDrivesException(blob, scheme, sealedSlots(), "interrupted", false);
+        }
+        if (sealedSlots() < scheme.writeQuorum()) {
+            failures.add("no response within " + context.settings().sealTimeout());
+            throw tooFewDrives(sealedSlots());
+        }
+        return layout();
+    }
+
+    private void failedWhileSealing(RetryableShardWrite slot, ShardException failure) {
+        onFailure(slot, failure);
+        if (stripes <= 1) {
+            start(slot, stripes == 1);
+        }
+    }
+
+    private BlobLayout layout() {
+        Map<Integer, ShardPlacement> shards = new HashMap<>();
+        for (RetryableShardWrite slot : slots) {
+            if (slot.isSealed()) {
+                shards.put(slot.index(), slot.placement());
+            }
+        }
+        context.statistics().add(Event.MISSING_SHARD, slots.size() - shards.size());
+        return new BlobLayout(blob, length, scheme, context.settings().unitBytes(), shards);
+    }
+
+    private int sealedSlots() {
+        return (int) slots.stream().filter(RetryableShardWrite::isSealed).count();
+    }
+
+    private void requireQuorum() {
+        int alive = aliveSlots();
+        if (alive < scheme.writeQuorum()) {
+            throw tooFewDrives(alive);
+        }
+    }
+
+    private int aliveSlots() {
+        return (int) slots.stream().filter(RetryableShardWrite::isAlive).count();
+    }
+
+    /** Returns the drives that have not failed, including those that were not tried. */
+    List<DriveId> drivesWithoutFailure() {
+        return drives.stream().filter(drive -> !failedDrives.contains(drive)).toList();
+    }
+
+    private TooFewDrivesException tooFewDrives(int possible) {
+        boolean outOfSpace = fullDrives > 0 && possible + fullDrives >= scheme.writeQuorum();
+        return new TooFewDrivesException(blob, scheme, possible, String.join("; ", failures), outOfSpace);
+    }
+
+    /** Deletes the shards that are not durable, or all shards if the write failed. */
+    @Override
+    public void close() {
+        boolean succeeded = ended && sealedSlots() >= scheme.writeQuorum();
+        for (RetryableShardWrite slot : slots) {
+            slot.close(!succeeded);
+        }
+        context.buffers().release(parity);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.anvil.blob.peer;
+
+import com.google.protobuf.CodedOutputStream;
+import dev.anvil.blob.peer.OutgoingShardWriteFrame.OutgoingUnit;
+import dev.anvil.runtime.message.UuidBytes;
+import dev.anvil.storage.v1.Abort;
+import dev.anvil.storage.v1.Seal;
+import dev.anvil.storage.v1.Unit;
+import dev.anvil.storage.v1.WriteFrame;
+import io.grpc.MethodDescriptor;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+
+/** Writes the protobuf encoding of a frame around the unit's bytes, instead of copying them into a message. */
+final class OutgoingShardWriteFrameMarshaller implements MethodDescriptor.Marshaller<OutgoingShardWriteFrame> {
+    private static final int LENGTH_DELIMITED = 2;
+
+    private final boolean copying;
+
+    /**
+     * @param copying whether to copy the unit, for receivers that read the message after the sender has reused the
+     * array
+     */
+    OutgoingShardWriteFrameMarshaller(boolean copying) {
+        this.copying = copying;
+    }
+
+    @Override
+    public InputStream stream(OutgoingShardWriteFrame frame) {
+        try {
+            OutgoingUnit unit = frame.unit();
+            byte[] end = encodeEnd(frame);
+            if (unit == null) {
+                return new OutgoingShardWriteFrameStream(encodeHeader(frame), new byte[0], 0, 0, end, false);
+            }
+            if (copying) {
+                byte[] copy = Arrays.copyOfRange(unit.array(), unit.offset(), unit.offset() + unit.length());
+                return new OutgoingShardWriteFrameStream(encodeHeader(frame), copy, 0, copy.length, end, true);
+            }
+            return new OutgoingShardWriteFrameStream(
+                    encodeHeader(frame), unit.array(), unit.offset(), unit.length(), end, false);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Encodes the fields before the bytes of the unit. */
+    private static byte[] encodeHeader(OutgoingShardWriteFrame frame) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(96);
+        CodedOutputStream out = CodedOutputStream.newInstance(bytes);
+        OutgoingShardWriteFrame.Opening opening = frame.opening();
+        if (opening != null) {
+            out.writeString(WriteFrame.DRIVE_ID_FIELD_NUMBER, opening.drive());
+            if (opening.catalogue().isPresent()) {
+                out.writeMessage(
+                        WriteFrame.CATALOGUE_FIELD_NUMBER,
+                        CatalogueIdAndEpochProtoConverter.message(
+                                opening.catalogue().get()));
+            }
+        }
+        out.writeBytes(
+                WriteFrame.SHARD_ID_FIELD_NUMBER, UuidBytes.of(frame.shard().value()));
+        OutgoingUnit unit = frame.unit();
+        if (unit != null) {
+            // The size of the unit without its bytes, which follow separately.
+            int head = CodedOutputStream.computeUInt32Size(Unit.STRIPE_FIELD_NUMBER, unit.stripe())
+                    + CodedOutputStream.computeFixed32Size(Unit.CRC32C_FIELD_NUMBER, unit.crc32c())
+                    + CodedOutputStream.computeTagSize(Unit.DATA_FIELD_NUMBER)
+                    + CodedOutputStream.computeUInt32SizeNoTag(unit.length());
+            out.writeTag(WriteFrame.UNIT_FIELD_NUMBER, LENGTH_DELIMITED);
+            out.writeUInt32NoTag(head + unit.length());
+            out.writeUInt32(Unit.STRIPE_FIELD_NUMBER, unit.stripe());
+            out.writeFixed32(Unit.CRC32C_FIELD_NUMBER, unit.crc32c());
+            out.writeTag(Unit.DATA_FIELD_NUMBER, LENGTH_DELIMITED);
+            out.writeUInt32NoTag(unit.length());
+        }
+        out.flush();
+        return bytes.toByteArray();
+    }
+
+    private static byte[] encodeEnd(OutgoingShardWriteFrame frame) throws IOException {
+        return switch (frame.end()) {
+            case OutgoingShardWriteFrame.End.None _ -> new byte[0];
+            case OutgoingShardWriteFrame.End.Seal seal ->
+                WriteFrame.newBuilder()
+                        .setSeal(Seal.newBuilder().setUnits(seal.units()).setLength(seal.length()))
+                        .build()
+                        .toByteArray();
+            case OutgoingShardWriteFrame.End.Abort _ ->
+                WriteFrame.newBuilder()
+                        .setAbort(Abort.getDefaultInstance())
+                        .build()
+                        .toByteArray();
+        };
+    }
+
+    /** Only servers receive frames. */
+    @Override
+    public OutgoingShardWriteFrame parse(InputStream stream) {
+        throw new UnsupportedOperationException("a client does not receive frames");
+    }
+}

@@ -1,0 +1,156 @@
+package dev.anvil.membership.view;
+
+import dev.anvil.model.DriveId;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * A thread-safe {@link NodeRosterStateMachine} with a way to wait for the next view. A watcher waits for a view that is newer than its
+ * last one, so a slow watcher skips views and delays no others.
+ */
+public final class ThreadSafeNodeRoster {
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition newView = lock.newCondition();
+    private final InstantSource clock;
+    private final NodeRosterStateMachine roster;
+    private long nextRegistrationId = 1;
+    private volatile MembershipView current;
+
+    public ThreadSafeNodeRoster(SilentNodeTimeouts timings, InstantSource clock) {
+        this.clock = clock;
+        this.roster = new NodeRosterStateMachine(timings, clock.instant());
+        this.current = roster.view();
+    }
+
+    public MembershipView view() {
+        return current;
+    }
+
+    /** Advances the time, by which silent members become suspect, down and forgotten. */
+    public void tick() {
+        change(() -> roster.tick(clock.instant()));
+    }
+
+    /**
+     * Updates the nodes that are registered with other members, and whether this member has yet to find the configured
+     * ones.
+     */
+    public void updateRemoteNodes(List<NodeEntry> others, boolean joining) {
+        change(() -> roster.updateRemoteNodes(others, joining, clock.instant()));
+    }
+
+    /** Returns the nodes that are registered with this member. */
+    public List<NodeEntry> localNodes() {
+        lock.lock();
+        try {
+            return roster.localNodes();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Records which addresses of the nodes that are registered with this member no other member reaches. */
+    public void updateUnreachableAddresses(Set<String> addresses) {
+        change(() -> roster.updateUnreachableAddresses(addresses, clock.instant()));
+    }
+
+    /** Accepts the request of an operator, received by this or another member. */
+    public void addIntent(RequestedNodeStateChange intent) {
+        change(() -> roster.addIntent(intent, clock.instant()));
+    }
+
+    public List<RequestedNodeStateChange> intents() {
+        lock.lock();
+        try {
+            return roster.intents();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the lost nodes, to be sent to other members. */
+    public List<NodeEntry> lost() {
+        lock.lock();
+        try {
+            return roster.lost();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    public void addLost(List<NodeEntry> nodes) {
+        change(() -> roster.addLost(nodes, clock.instant()));
+    }
+
+    /** Records that no object has a shard on these drives. */
+    public void forgetDrives(Set<DriveId> drives) {
+        change(() -> roster.forgetDrives(drives, clock.instant()));
+    }
+
+    public Registration register() {
+        lock.lock();
+        try {
+            return new Registration(new AnnouncementStreamId(nextRegistrationId++));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns the first view that is newer than {@code version}, or the current one after the wait. */
+    public MembershipView awaitNewer(long version, Duration wait) throws InterruptedException {
+        long left = wait.toNanos();
+        lock.lockInterruptibly();
+        try {
+            while (current.version() <= version && left > 0) {
+                left = newView.awaitNanos(left);
+            }
+            return current;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void change(Runnable step) {
+        lock.lock();
+        try {
+            step.run();
+            if (roster.version() != current.version()) {
+                current = roster.view();
+                newView.signalAll();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * The registration of a node, which lasts as long as its stream. It ends once, by either {@link #leave} or
+     * {@link #disconnected}.
+     */
+    public final class Registration {
+        private final AnnouncementStreamId id;
+
+        private Registration(AnnouncementStreamId id) {
+            this.id = id;
+        }
+
+        /** @throws AnnouncementRefusedException if the node's identity conflicts with another one */
+        public void announce(Announcement announcement) {
+            change(() -> roster.announce(id, announcement, clock.instant()));
+        }
+
+        /** The node shut down. */
+        public void leave() {
+            change(() -> roster.leave(id, clock.instant()));
+        }
+
+        /** The stream broke. */
+        public void disconnected() {
+            change(() -> roster.disconnected(id, clock.instant()));
+        }
+    }
+}

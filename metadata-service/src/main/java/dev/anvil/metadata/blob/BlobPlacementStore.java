@@ -1,0 +1,311 @@
+package dev.anvil.metadata.blob;
+
+import dev.anvil.catalogue.blob.BlobPlacement;
+import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.metadata.database.RegionalComponent;
+import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
+import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.model.DriveId;
+import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardPlacement;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The catalogue of blobs and their shard placements, for background workers. */
+@RegionalComponent
+public final class BlobPlacementStore {
+    private static final int MAX_SHARDS = 10_000;
+    private static final int MAX_DRIVES = 1_000;
+    private static final int MAX_BLOBS = 1_000;
+    /** Few enough for one statement to stay far below its timeout. */
+    private static final int COUNTED_BLOBS_PER_STATEMENT = 50_000;
+    /** Many readers may report the same damage. Reports within this time cause one repair. */
+    private static final Duration DAMAGE_REPORT_INTERVAL = Duration.ofMinutes(10);
+
+    private final RegionalDatabase database;
+    private final ShardDeletionSafetySettings settings;
+    private final PostRestoreDeletionHalt deletionHalt;
+
+    public BlobPlacementStore(RegionalDatabase database, ShardDeletionSafetySettings settings) {
+        this.database = database;
+        this.settings = settings;
+        this.deletionHalt = new PostRestoreDeletionHalt(database);
+    }
+
+    /** Returns the status of each blob, without unknown blobs. */
+    public Map<BlobId, BlobStatus> lookUp(List<BlobId> blobs) {
+        requireAtMost(MAX_BLOBS, blobs.size(), "blobs");
+        Map<BlobId, BlobStatus> found = new HashMap<>();
+        database.statement(jdbc -> jdbc.sql("""
+                        select blob_id, state, placement_version, case when state <> 3 then pack_blob(blob) end as packed,
+                            case when state = 2 then ceil(1000 * greatest(
+                                extract(epoch from dead_at + :delay::interval - clock_timestamp()),
+                                -- Nothing is reclaimed while the sweep is halted.
+                                (select case when halted_at is null then 0 else 60 end from catalogue)))
+                            else 0 end as wait
+                        from blob where blob_id = any (:blobs)""")
+                .param("blobs", blobs.stream().map(BlobId::value).toArray(UUID[]::new))
+                .param("delay", SqlValues.interval(settings.reclaimDelay()))
+                .query((row, _) -> found.put(new BlobId(row.getObject("blob_id", UUID.class)), status(row)))
+                .list());
+        return found;
+    }
+
+    private static BlobStatus status(ResultSet row) throws SQLException {
+        int state = row.getInt("state");
+        return switch (state) {
+            case 1 ->
+                new BlobStatus.Live(
+                        BlobLayoutParser.parseBlob(row.getBytes("packed")), row.getInt("placement_version"));
+            case 2 ->
+                new BlobStatus.Dead(
+                        BlobLayoutParser.parseBlob(row.getBytes("packed")), Duration.ofMillis(row.getLong("wait")));
+            case 3 -> new BlobStatus.Unknown();
+            default -> throw new IllegalStateException("unknown state of a blob: " + state);
+        };
+    }
+
+    /**
+     * Postpones the deletion of dead blobs that are still being read, by {@link #reclaimDelay()}. Returns the dead
+     * blobs among those given.
+     */
+    public List<BlobId> postponeDeletion(List<BlobId> blobs) {
+        requireAtMost(MAX_BLOBS, blobs.size(), "blobs");
+        if (blobs.isEmpty()) {
+            return List.of();
+        }
+        return database.statement(jdbc -> jdbc.sql("""
+                        with held as (
+                            select blob_id from blob where blob_id = any (?) and state = 2 order by blob_id for no key update)
+                        update blob set dead_at = clock_timestamp() from held where blob.blob_id = held.blob_id
+                        returning blob.blob_id""")
+                .param(blobs.stream().map(BlobId::value).toArray(UUID[]::new))
+                .query((row, _) -> new BlobId(row.getObject(1, UUID.class)))
+                .list());
+    }
+
+    /** How long a dead blob is kept for running reads. */
+    public Duration reclaimDelay() {
+        return settings.reclaimDelay();
+    }
+
+    /**
+     * Records deleted shards of many blobs in one transaction. Returns the blobs that were removed from the catalogue.
+     */
+    public List<BlobId> forgetShards(Map<BlobId, ? extends Collection<ShardId>> deletedShards) {
+        requireAtMost(MAX_BLOBS, deletedShards.size(), "blobs");
+        List<UUID> blobIds = new ArrayList<>();
+        List<UUID> shards = new ArrayList<>();
+        deletedShards.forEach((blob, deleted) -> deleted.forEach(shard -> {
+            blobIds.add(blob.value());
+            shards.add(shard.value());
+        }));
+        return database.list(
+                (row, _) -> new BlobId(row.getObject(1, UUID.class)),
+                "select * from forget_shards(?, ?, ?)",
+                deletedShards.keySet().stream().map(BlobId::value).toArray(UUID[]::new),
+                blobIds.toArray(UUID[]::new),
+                shards.toArray(UUID[]::new));
+    }
+
+    private static void requireAtMost(int max, int count, String items) {
+        if (count > max) {
+            throw ServiceFailure.invalid("at most " + max + " " + items + " are allowed per request");
+        }
+    }
+
+    private static boolean isReplaced(String outcome) {
+        if ("LOST".equals(outcome)) {
+            return false;
+        }
+        RefusalReason.throwUnlessOk(outcome);
+        return true;
+    }
+
+    /**
+     * Replaces the shard in a slot, if the blob is live and its placement has not changed. If this returns false, the
+     * new shard is garbage.
+     */
+    public boolean swapShard(BlobId blob, int slot, int placementVersion, ShardPlacement replacement) {
+        String outcome = database.value(
+                String.class,
+                "select swap_shard(?, ?, ?, ?, ?, ?, ?::interval)",
+                blob.value(),
+                slot,
+                placementVersion,
+                ShardPlacementCodec.encode(Map.of(0, replacement), 1),
+                !replacement.shard().isOf(blob),
+                BlobSqlParameters.timestamp(replacement.shard().createdAt()),
+                SqlValues.interval(settings.commitAge()));
+        return isReplaced(outcome);
+    }
+
+    /**
+     * Replaces shards, if the blob is live and its placement has not changed. The replaced shards become a dead blob
+     * with a new id, so they are reclaimed and not swept. If this returns false, the new shards are garbage.
+     *
+     * @param replacements the new shards: some of them with the scheme of the blob, or all with another one
+     * @param keep how long the replaced shards stay, if this is longer than {@link #reclaimDelay()}
+     */
+    public boolean replaceShards(BlobLayout replacements, int placementVersion, Duration keep) {
+        Instant created = replacements.shards().values().stream()
+                .map(shard -> shard.shard().createdAt())
+                .findAny()
+                .orElseThrow(() -> ServiceFailure.invalid("no new shards are given for blob " + replacements.blob()));
+        Map<String, @Nullable Object> parameters = new HashMap<>();
+        new BlobSqlParameters(settings).put(parameters, replacements, null);
+        parameters.put("version", placementVersion);
+        parameters.put("retired", BlobId.create(created).value());
+        parameters.put("keep", SqlValues.interval(keep));
+        String outcome = database.statement(
+                jdbc -> jdbc.sql("""
+                        select replace_shards(:blob, :version, :data::smallint, :parity::smallint, :unitBytes,
+                            :placement, :strays, :oldest, :newest, :commitAge::interval,
+                            :retired, :keep::interval, :reclaimDelay::interval)""").params(parameters).query(String.class).single());
+        return isReplaced(outcome);
+    }
+
+    /** The live blobs after {@code after} and up to {@code last}, ordered by id. */
+    public List<BlobStatus> liveBlobs(BlobId after, BlobId last, int limit) {
+        return database.list((row, _) -> status(row), """
+                        select state, placement_version, pack_blob(blob) as packed from blob
+                        where state = 1 and blob_id > ? and blob_id <= ? order by blob_id limit ?""", after.value(), last.value(), limit);
+    }
+
+    /** Records that a shard of the blob is missing or corrupt, which schedules a repair. */
+    public void noteDamage(BlobId blob) {
+        database.call("select note_damage(?, ?::interval)", blob.value(), SqlValues.interval(DAMAGE_REPORT_INTERVAL));
+    }
+
+    /** Records that shards of a drive are corrupt. Returns the number of blobs affected. */
+    public int noteBrokenShards(DriveId drive, List<ShardId> shards) {
+        requireAtMost(MAX_SHARDS, shards.size(), "shards");
+        return database.value(
+                Integer.class,
+                "select note_broken_shards(?, ?, ?::interval)",
+                drive.value(),
+                shards.stream().map(ShardId::value).toArray(UUID[]::new),
+                SqlValues.interval(DAMAGE_REPORT_INTERVAL));
+    }
+
+    /** Placements of the live blobs after the given one, ordered by id. */
+    public List<BlobPlacement> placements(@Nullable BlobId after, int limit) {
+        return database.statement(jdbc -> jdbc.sql("""
+                        select blob_id, placement from blob
+                        where state = 1 and blob_id > ? order by blob_id limit ?""")
+                .params(after == null ? new UUID(0, 0) : after.value(), limit)
+                .query((row, _) -> {
+                    byte[] packed = row.getBytes("placement");
+                    return new BlobPlacement(
+                            new BlobId(row.getObject("blob_id", UUID.class)),
+                            ShardPlacementCodec.slots(packed),
+                            ShardPlacementCodec.decode(packed));
+                })
+                .list());
+    }
+
+    /** The number of live blobs with a shard on each drive. Scans all blobs, which can take minutes. */
+    public List<Long> countShards(List<DriveId> drives) {
+        return countShards(drives, COUNTED_BLOBS_PER_STATEMENT);
+    }
+
+    List<Long> countShards(List<DriveId> drives, int blobsPerStatement) {
+        requireAtMost(MAX_DRIVES, drives.size(), "drives");
+        UUID[] ids = drives.stream().map(DriveId::value).toArray(UUID[]::new);
+        long[] counts = new long[ids.length];
+        UUID after = ids.length == 0 ? null : new UUID(0, 0);
+        while (after != null) {
+            after = addShardCounts(counts, ids, after, blobsPerStatement);
+        }
+        return Arrays.stream(counts).boxed().toList();
+    }
+
+    /** Counts the shards of the next blobs. Returns the last of these blobs, or null if no more follow. */
+    private @Nullable UUID addShardCounts(long[] counts, UUID[] drives, UUID after, int limit) {
+        List<ShardCount> page = database.statement(jdbc -> jdbc.sql("""
+                        with page as materialized (
+                            select blob_id, placement from blob
+                            where state = 1 and blob_id > :after order by blob_id limit :limit
+                        ), counted as (
+                            select slot.drive, count(*) as blobs
+                            from page cross join lateral (
+                                select distinct substr(placement, at + 1, 16) as drive
+                                from generate_series(0, length(placement) - 32, 32) as at) as slot
+                            group by slot.drive
+                        )
+                        select coalesce(blobs, 0) as blobs,
+                            (select blob_id from page order by blob_id offset :limit - 1) as last
+                        from unnest(:drives::uuid[]) with ordinality as drive (id, place)
+                        left join counted on counted.drive = uuid_send(drive.id)
+                        order by place""")
+                .param("after", after)
+                .param("limit", limit)
+                .param("drives", drives)
+                .query((row, _) -> new ShardCount(row.getLong("blobs"), row.getObject("last", UUID.class)))
+                .list());
+        for (int drive = 0; drive < counts.length; drive++) {
+            counts[drive] += page.get(drive).blobs();
+        }
+        return page.getFirst().last();
+    }
+
+    private record ShardCount(long blobs, @Nullable UUID last) {}
+
+    /** Identifies this catalogue and its epoch. */
+    public CatalogueIdAndEpoch catalogueStamp() {
+        return database.statement(jdbc -> jdbc.sql("select catalogue_id, epoch from catalogue")
+                .query((row, _) ->
+                        new CatalogueIdAndEpoch(row.getObject("catalogue_id", UUID.class), row.getLong("epoch")))
+                .single());
+    }
+
+    /**
+     * Returns the shards of a drive that nothing references and that are too old to be referenced by a running upload
+     * (docs/PROTOCOL.md, rule S).
+     */
+    public List<ShardId> garbage(DriveId drive, List<ShardId> shards) {
+        if (deletionHalt.state().isHalted()) {
+            throw RefusalReason.SWEEP_HALTED.failure();
+        }
+        return unreferenced(drive, shards, settings.sweepAge());
+    }
+
+    /**
+     * Returns the shards of a drive that nothing references now. New shards may still become referenced, so this is for
+     * reports and never for deletion. It also works while the sweep is halted after a restore.
+     */
+    public List<ShardId> unreferenced(DriveId drive, List<ShardId> shards) {
+        return unreferenced(drive, shards, Duration.ZERO);
+    }
+
+    private List<ShardId> unreferenced(DriveId drive, List<ShardId> shards, Duration age) {
+        requireAtMost(MAX_SHARDS, shards.size(), "shards");
+        UUID[] ids = shards.stream().map(ShardId::value).toArray(UUID[]::new);
+        String births = Arrays.toString(shards.stream()
+                .map(shard -> BlobSqlParameters.timestamp(shard.createdAt()))
+                .toArray(OffsetDateTime[]::new));
+        return database.list(
+                (row, _) -> new ShardId(row.getObject(1, UUID.class)),
+                "select * from garbage_shards(?, ?, ?::timestamptz[], ?::interval)",
+                drive.value(),
+                ids,
+                births.replace('[', '{').replace(']', '}'),
+                SqlValues.interval(age));
+    }
+}

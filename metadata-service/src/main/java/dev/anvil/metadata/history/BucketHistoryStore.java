@@ -1,0 +1,127 @@
+package dev.anvil.metadata.history;
+
+import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
+import dev.anvil.metadata.bucket.HistorySettings;
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.ObjectKey;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The extent and the settings of the history of each bucket, and the removal of objects from it. */
+@Component
+@ConditionalOnRegionalDatabase
+public final class BucketHistoryStore {
+    private static final int ROWS_PER_PURGE = 200;
+
+    private static final String REMOVED_OBJECTS = """
+            (select sum(objects) from removal_count r
+            where r.bucket_id = b.bucket_id and r.minute >= date_trunc('minute', b.mass_deletion)) as removed""";
+
+    /**
+     * The extent of the history of a bucket.
+     *
+     * @param earliest the earliest time whose state is known
+     * @param now the clock of the catalogue
+     */
+    public record History(
+            Duration retention,
+            boolean defaultRetention,
+            Instant earliest,
+            Instant now,
+            @Nullable MassDeletion massDeletion) {}
+
+    /** Clients have deleted or overwritten unusually many objects since this time, which is still in the history. */
+    public record MassDeletion(BucketId bucket, Instant started, long objects) {}
+
+    private final RegionalDatabase database;
+    private final Duration defaultRetention;
+    private final Duration reclaimDelay;
+
+    public BucketHistoryStore(
+            RegionalDatabase database, HistorySettings settings, ShardDeletionSafetySettings shardAges) {
+        this.database = database;
+        this.defaultRetention = settings.retention();
+        this.reclaimDelay = shardAges.reclaimDelay();
+    }
+
+    public History describe(BucketId bucket) {
+        return database.statement(jdbc -> jdbc.sql("""
+                                select b.*, extract(epoch from history_retention)::bigint as seconds, now(), %s
+                                from bucket b where bucket_id = ? and not closed""".formatted(REMOVED_OBJECTS))
+                        .param(bucket.value())
+                        .query(this::history)
+                        .optional())
+                .orElseThrow(RefusalReason.NO_SUCH_BUCKET::failure);
+    }
+
+    private History history(ResultSet row, int index) throws SQLException {
+        Long seconds = row.getObject("seconds", Long.class);
+        Instant earliest = SqlValues.instant(row, "history_from");
+        Instant deletion = SqlValues.instantOrNull(row, "mass_deletion");
+        return new History(
+                seconds == null ? defaultRetention : Duration.ofSeconds(seconds),
+                seconds == null,
+                earliest,
+                SqlValues.instant(row, "now"),
+                deletion != null && deletion.isAfter(earliest) ? massDeletion(row, index) : null);
+    }
+
+    /** Returns the latest mass deletions of all buckets that can still be undone. */
+    List<MassDeletion> massDeletions(int limit) {
+        return database.statement(jdbc -> jdbc.sql("""
+                        select bucket_id, mass_deletion, %s from bucket b
+                        where mass_deletion is not null and mass_deletion > history_from and not closed
+                        order by mass_deletion desc limit ?""".formatted(REMOVED_OBJECTS))
+                .param(limit)
+                .query(BucketHistoryStore::massDeletion)
+                .list());
+    }
+
+    private static MassDeletion massDeletion(ResultSet row, int index) throws SQLException {
+        return new MassDeletion(
+                new BucketId(row.getObject("bucket_id", UUID.class)),
+                SqlValues.instant(row, "mass_deletion"),
+                row.getLong("removed"));
+    }
+
+    public static void requireValidRetention(@Nullable Duration retention) {
+        if (retention != null && (retention.isNegative() || retention.compareTo(HistorySettings.MAX_RETENTION) > 0)) {
+            throw ServiceFailure.invalid("the retention of the history must be between 0 and 10 years");
+        }
+    }
+
+    /** Sets how long the bucket keeps its history. Null is the default of the installation. */
+    public void setRetention(BucketId bucket, @Nullable Duration retention) {
+        int _ = database.statement(
+                jdbc -> jdbc.sql("update bucket set history_retention = ?::interval where bucket_id = ? and not closed")
+                        .param(SqlValues.interval(retention))
+                        .param(bucket.value())
+                        .update());
+    }
+
+    /** Deletes all current and earlier versions of a key for good, and returns their number. */
+    public long purge(BucketId bucket, ObjectKey key) {
+        record Purged(int objects, boolean more) {}
+        long objects = 0;
+        Purged purged;
+        do {
+            purged = database.statement(jdbc -> jdbc.sql("select * from purge_object(?, ?, ?, ?::interval)")
+                    .params(bucket.value(), key.value(), ROWS_PER_PURGE, SqlValues.interval(reclaimDelay))
+                    .query((row, _) -> new Purged(row.getInt("objects"), row.getBoolean("more")))
+                    .single());
+            objects += purged.objects();
+        } while (purged.more());
+        return objects;
+    }
+}

@@ -1,0 +1,171 @@
+package dev.anvil.metadata.history;
+
+import dev.anvil.metadata.bucket.HistorySettings;
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.PointInTime;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/** Snapshots and their schedules. A snapshot is a name for a time of a bucket. */
+@Component
+@ConditionalOnRegionalDatabase
+public final class BucketSnapshotStore {
+    private static final Logger LOG = LoggerFactory.getLogger(BucketSnapshotStore.class);
+
+    /** Clients cannot use these names, so they cannot take the name of the next scheduled snapshot. */
+    private static final String SCHEDULED_PREFIX = "auto-";
+
+    private static final DateTimeFormatter DEFAULT_NAME =
+            DateTimeFormatter.ofPattern("'manual-'uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private static final int MAX_SCHEDULES = 10;
+
+    /** Below the limit in {@code create_snapshot}, because the oldest one expires after the next one was created. */
+    private static final int MAX_SCHEDULED_SNAPSHOTS = 450;
+
+    private static final Duration MIN_INTERVAL = Duration.ofMinutes(1);
+
+    /** Only the snapshots of a schedule expire. */
+    public record Snapshot(
+            PointInTime.SnapshotName name,
+            Instant created,
+            @Nullable Instant lockedUntil,
+            @Nullable Instant expires) {}
+
+    /** With {@code locked}, the snapshots are locked for as long as they are kept. */
+    public record Schedule(Duration every, Duration keep, boolean locked) {
+        public Schedule {
+            if (every.compareTo(MIN_INTERVAL) < 0
+                    || keep.compareTo(every) < 0
+                    || keep.compareTo(HistorySettings.MAX_RETENTION) > 0) {
+                throw new IllegalArgumentException("a schedule needs an interval of at least a minute, and keeps its"
+                        + " snapshots for at least that interval and at most 10 years");
+            }
+        }
+    }
+
+    private final RegionalDatabase database;
+    private final InstantSource clock;
+
+    public BucketSnapshotStore(RegionalDatabase database, InstantSource clock) {
+        this.database = database;
+        this.clock = clock;
+    }
+
+    public PointInTime.SnapshotName defaultName() {
+        return new PointInTime.SnapshotName(DEFAULT_NAME.format(clock.instant()));
+    }
+
+    public Snapshot create(BucketId bucket, PointInTime.SnapshotName name, @Nullable Instant lockedUntil) {
+        if (name.value().startsWith(SCHEDULED_PREFIX)) {
+            throw ServiceFailure.invalid("names that begin with '" + SCHEDULED_PREFIX + "' are reserved for schedules");
+        }
+        return call("create_snapshot", bucket, name, lockedUntil);
+    }
+
+    public Snapshot lock(BucketId bucket, PointInTime.SnapshotName name, Instant until) {
+        return call("lock_snapshot", bucket, name, until);
+    }
+
+    private Snapshot call(String function, BucketId bucket, PointInTime.SnapshotName name, @Nullable Instant lock) {
+        Instant now = clock.instant();
+        if (lock != null && (lock.isBefore(now) || lock.isAfter(now.plus(HistorySettings.MAX_RETENTION)))) {
+            throw ServiceFailure.invalid("a lock must end within the next 10 years, not at " + lock);
+        }
+        return database.statement(jdbc -> jdbc.sql("select * from " + function + "(?, ?, ?::timestamptz)")
+                .params(bucket.value(), name.value())
+                .param(SqlValues.timestamp(lock))
+                .query(BucketSnapshotStore::snapshot)
+                .single());
+    }
+
+    /** Returns all snapshots, the newest first. */
+    public List<Snapshot> list(BucketId bucket) {
+        return database.statement(jdbc -> jdbc.sql("select * from snapshot where bucket_id = ? order by at desc")
+                .param(bucket.value())
+                .query(BucketSnapshotStore::snapshot)
+                .list());
+    }
+
+    public void delete(BucketId bucket, PointInTime.SnapshotName name) {
+        database.call("select delete_snapshot(?, ?)", bucket.value(), name.value());
+    }
+
+    public List<Schedule> schedules(BucketId bucket) {
+        return database.statement(jdbc -> jdbc.sql("""
+                        select extract(epoch from every)::bigint, extract(epoch from keep)::bigint, locked
+                        from snapshot_schedule where bucket_id = ? order by every""")
+                .param(bucket.value())
+                .query((row, _) -> new Schedule(
+                        Duration.ofSeconds(row.getLong(1)), Duration.ofSeconds(row.getLong(2)), row.getBoolean(3)))
+                .list());
+    }
+
+    /** Replaces the schedules. Existing snapshots keep their expiry and their locks. */
+    public void setSchedules(BucketId bucket, List<Schedule> schedules) {
+        long kept = schedules.stream()
+                .mapToLong(schedule -> schedule.keep().dividedBy(schedule.every()))
+                .sum();
+        if (schedules.size() > MAX_SCHEDULES
+                || schedules.stream().map(Schedule::every).distinct().count() < schedules.size()) {
+            throw ServiceFailure.invalid("a bucket can have " + MAX_SCHEDULES + " schedules, with different intervals");
+        } else if (kept > MAX_SCHEDULED_SNAPSHOTS) {
+            throw ServiceFailure.invalid("the schedules would keep " + kept + " snapshots, and at most "
+                    + MAX_SCHEDULED_SNAPSHOTS + " are possible");
+        }
+        // A schedule that stays keeps its next time, so that repeated calls create no further snapshots.
+        int _ = database.statement(jdbc -> jdbc.sql("""
+                        with removed as (
+                            delete from snapshot_schedule
+                            where bucket_id = :bucket and every <> all (:every::interval[]))
+                        insert into snapshot_schedule (bucket_id, every, keep, locked)
+                        select :bucket, * from unnest(:every::interval[], :keep::interval[], :locked::boolean[])
+                        on conflict (bucket_id, every) do update set keep = excluded.keep, locked = excluded.locked""")
+                .param("bucket", bucket.value())
+                .param("every", intervals(schedules, Schedule::every))
+                .param("keep", intervals(schedules, Schedule::keep))
+                .param("locked", schedules.stream().map(Schedule::locked).toArray(Boolean[]::new))
+                .update());
+    }
+
+    private static String[] intervals(List<Schedule> schedules, Function<Schedule, Duration> part) {
+        return schedules.stream().map(part).map(SqlValues::interval).toArray(String[]::new);
+    }
+
+    /** Deletes expired snapshots, and creates one that is due. Returns false if none was due. */
+    boolean followSchedules() {
+        return database.statement(jdbc -> jdbc.sql("select * from follow_snapshot_schedules()")
+                .query((row, _) -> {
+                    String refusal = row.getString("refusal");
+                    if (refusal != null) {
+                        LOG.error("A schedule of snapshots is not followed: {}", refusal);
+                    }
+                    return row.getBoolean("was_due");
+                })
+                .single());
+    }
+
+    private static Snapshot snapshot(ResultSet row, int index) throws SQLException {
+        return new Snapshot(
+                new PointInTime.SnapshotName(row.getString("name")),
+                SqlValues.instant(row, "at"),
+                SqlValues.instantOrNull(row, "locked_until"),
+                SqlValues.instantOrNull(row, "expires"));
+    }
+}

@@ -1,0 +1,218 @@
+package dev.anvil.metadata.history;
+
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.object.LockAndEncryptionJsonCodec;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.Quota;
+import dev.anvil.runtime.failure.RefusalReason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Executes restores, undeletions and merges. A change is a series of short transactions (R__changes.sql) that any
+ * process can continue: first the caller that started it, then the background.
+ */
+@Component
+@ConditionalOnRegionalDatabase
+public final class RestoreAndMergeExecutor {
+    private static final int KEYS_PER_STEP = 1_000;
+    private static final int MAX_DIFFERENCES = 1_000;
+    private static final int MAX_CONTINUED = 20;
+
+    /** Writers of the bucket wait for one step at most. */
+    private static final Duration STEP = Duration.ofMillis(50);
+
+    private static final Duration POLL = Duration.ofMillis(10);
+    private static final Duration WAIT_FOR_OTHER_CHANGE = Duration.ofSeconds(3);
+    private static final Duration PREVIEW_TIME = Duration.ofSeconds(1);
+
+    private final RegionalDatabase database;
+    private final Duration reclaimDelay;
+
+    /** Callers of this process take turns, so that many of them occupy only a few connections to the database. */
+    private final Semaphore steps = new Semaphore(2, true);
+
+    private final Semaphore previews = new Semaphore(2, true);
+
+    public RestoreAndMergeExecutor(RegionalDatabase database, ShardDeletionSafetySettings settings) {
+        this.database = database;
+        this.reclaimDelay = settings.reclaimDelay();
+    }
+
+    /** Returns a page of the differences that the change would make now, from a key on. */
+    public DifferencePage preview(RestoreOrMergeRequest request, String from) {
+        LoopDeadline limit = LoopDeadline.of(PREVIEW_TIME);
+        List<DifferencePage.Difference> found = new ArrayList<>();
+        String next = from;
+        do {
+            DifferencePage page = previewStep(request, next);
+            found.addAll(page.differences());
+            next = page.next();
+        } while (next != null && found.size() < MAX_DIFFERENCES && !limit.isReached());
+        return found.size() > MAX_DIFFERENCES
+                ? new DifferencePage(
+                        found.subList(0, MAX_DIFFERENCES),
+                        found.get(MAX_DIFFERENCES).key())
+                : new DifferencePage(found, next);
+    }
+
+    private DifferencePage previewStep(RestoreOrMergeRequest request, String from) {
+        return inTurn(
+                previews,
+                jdbc -> jdbc.sql("select * from preview_change(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
+                        .params(request.parameters())
+                        .param(SqlValues.pointInTime(request.target().at()))
+                        .params(from, KEYS_PER_STEP)
+                        .query(rows -> {
+                            List<DifferencePage.Difference> found = new ArrayList<>();
+                            while (rows.next() && rows.getString("kind") != null) {
+                                found.add(new DifferencePage.Difference(
+                                        rows.getString("key"),
+                                        DifferencePage.Kind.valueOf(rows.getString("kind")),
+                                        rows.getLong("size"),
+                                        rows.getBoolean("conflict")));
+                            }
+                            return new DifferencePage(found, rows.getString("key"));
+                        }));
+    }
+
+    /** Starts a change for which no quota has to be checked. */
+    public UUID start(RestoreOrMergeRequest request, @Nullable Retention retention) {
+        return start(request, retention, Quota.NONE);
+    }
+
+    /**
+     * Starts a change and returns its id. A bucket has one change at a time, so this helps another one to end.
+     *
+     * @param retention that of the versions that the change creates
+     * @param limit the change is refused if it would raise the usage of the bucket beyond it
+     */
+    public UUID start(RestoreOrMergeRequest request, @Nullable Retention retention, Quota limit) {
+        LoopDeadline wait = LoopDeadline.of(WAIT_FOR_OTHER_CHANGE);
+        do {
+            Optional<UUID> started = inTurn(
+                    steps,
+                    jdbc -> jdbc.sql(
+                                    "select start_change(?, ?, ?, ?, ?, ?, ?, ?::smallint, ?::timestamptz, ?::bigint, ?::bigint)")
+                            .params(request.parameters())
+                            .param(retention == null ? null : LockAndEncryptionJsonCodec.number(retention.mode()))
+                            .param(retention == null ? null : SqlValues.timestamp(retention.until()))
+                            .param(limit.bytes())
+                            .param(limit.objects())
+                            .query(UUID.class)
+                            .optional());
+            if (started.isPresent()) {
+                return started.get();
+            }
+            advanceOrPause(list(request.target()).stream()
+                    .filter(RestoreOrMergeJob::isRunning)
+                    .map(RestoreOrMergeJob::id)
+                    .toList());
+        } while (!wait.isReached());
+        throw RefusalReason.CONFLICT.failure("another restore or merge of the bucket is running: try again later");
+    }
+
+    /** Works on a change until it has ended or the time is over, and returns its state. Throws if it was refused. */
+    public RestoreOrMergeJob await(BucketId bucket, UUID id, Duration time) {
+        LoopDeadline limit = LoopDeadline.of(time);
+        RestoreOrMergeJob change = get(bucket, id);
+        while (change.isRunning() && !limit.isReached()) {
+            advanceOrPause(List.of(id));
+            change = get(bucket, id);
+        }
+        if (change.refusal() != null && !change.isRunning()) {
+            throw RefusalReason.QUOTA_EXCEEDED.failure(change.refusal());
+        }
+        return change;
+    }
+
+    private RestoreOrMergeJob get(BucketId bucket, UUID id) {
+        return database.statement(jdbc -> jdbc.sql("select * from bucket_change where change_id = ? and bucket_id = ?")
+                        .params(id, bucket.value())
+                        .query(RestoreOrMergeJob::of)
+                        .optional())
+                .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the bucket has no change with the id " + id));
+    }
+
+    /** Returns the last changes of a bucket, the newest first. */
+    public List<RestoreOrMergeJob> list(BucketId bucket) {
+        return database.statement(jdbc -> jdbc.sql("select * from bucket_change where bucket_id = ? order by cut desc")
+                .param(bucket.value())
+                .query(RestoreOrMergeJob::of)
+                .list());
+    }
+
+    /** Executes a step of some running changes. Returns false if there is none. */
+    boolean continueRunning() {
+        List<UUID> running = database.statement(jdbc -> jdbc.sql("""
+                        select change_id from bucket_change where state in ('PREPARING', 'APPLYING')
+                        order by random() limit ?""")
+                .param(MAX_CONTINUED)
+                .query((row, _) -> row.getObject(1, UUID.class))
+                .list());
+        if (running.isEmpty()) {
+            return false;
+        }
+        advanceOrPause(running);
+        return true;
+    }
+
+    private void advanceOrPause(List<UUID> changes) {
+        boolean advanced = false;
+        for (UUID change : changes) {
+            advanced |= advance(change, KEYS_PER_STEP, STEP);
+        }
+        if (!advanced) {
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    /** Executes one step. Returns false if the change has ended, pauses, or has to wait for other steps. */
+    boolean advance(UUID change, int keys, Duration time) {
+        return awaitTurn(steps, STEP.multipliedBy(4))
+                && executeAndRelease(
+                        steps,
+                        jdbc -> jdbc.sql("select advance_change(?, ?, ?::interval, ?::interval)")
+                                .params(change, keys, SqlValues.interval(time), SqlValues.interval(reclaimDelay))
+                                .query(Boolean.class)
+                                .single());
+    }
+
+    private <T> T inTurn(Semaphore turns, Function<JdbcClient, T> statement) {
+        if (!awaitTurn(turns, WAIT_FOR_OTHER_CHANGE)) {
+            throw RefusalReason.CONFLICT.failure("too many restores, merges and comparisons are running: try again");
+        }
+        return executeAndRelease(turns, statement);
+    }
+
+    private static boolean awaitTurn(Semaphore turns, Duration time) {
+        try {
+            return turns.tryAcquire(time.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private <T> T executeAndRelease(Semaphore turns, Function<JdbcClient, T> statement) {
+        try {
+            return database.statement(statement);
+        } finally {
+            turns.release();
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package dev.anvil.metadata.history;
+
+import dev.anvil.metadata.database.SqlValues;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A restore, an undeletion or a merge, which changes many objects and becomes visible at once.
+ *
+ * @param bytes the size of the added objects and of those that replace others
+ * @param conflicts the first keys with a conflict
+ * @param published when the change became visible
+ * @param refusal the message if the change would exceed a quota
+ */
+public record RestoreOrMergeJob(
+        UUID id,
+        Kind kind,
+        State state,
+        String prefix,
+        Instant started,
+        long added,
+        long replaced,
+        long deleted,
+        long bytes,
+        List<String> conflicts,
+        @Nullable Instant published,
+        @Nullable String refusal) {
+    /** Named as in the table and in the contract. */
+    public enum Kind {
+        RESTORE,
+        UNDELETE,
+        MERGE,
+        EXTRACT
+    }
+
+    /** Named as in the table and in the contract. */
+    public enum State {
+        PREPARING,
+        APPLYING,
+        DONE,
+        CONFLICT
+    }
+
+    public boolean isRunning() {
+        return state == State.PREPARING || state == State.APPLYING;
+    }
+
+    static RestoreOrMergeJob of(ResultSet row, int index) throws SQLException {
+        return new RestoreOrMergeJob(
+                row.getObject("change_id", UUID.class),
+                Kind.valueOf(row.getString("kind")),
+                State.valueOf(row.getString("state")),
+                row.getString("prefix"),
+                SqlValues.instant(row, "cut"),
+                row.getLong("added"),
+                row.getLong("replaced"),
+                row.getLong("deleted"),
+                row.getLong("bytes"),
+                List.of((String[]) row.getArray("conflicts").getArray()),
+                SqlValues.instantOrNull(row, "published"),
+                row.getString("refusal"));
+    }
+}

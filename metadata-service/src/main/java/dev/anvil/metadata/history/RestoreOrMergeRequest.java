@@ -1,0 +1,55 @@
+package dev.anvil.metadata.history;
+
+import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.PointInTime;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link RestoreOrMergeJob} is to do.
+ *
+ * @param target the bucket that changes. Only a preview accepts one with a point in time
+ * @param source the state that its keys get; of an undeletion, the time after which they were deleted
+ * @param singleKey whether the prefix is a whole key
+ * @param overwrite whether the source wins in conflicts
+ */
+public record RestoreOrMergeRequest(
+        RestoreOrMergeJob.Kind kind,
+        BucketId target,
+        BucketId source,
+        String prefix,
+        boolean singleKey,
+        boolean overwrite) {
+    /** The source is a bucket at a point in time. */
+    public static RestoreOrMergeRequest restore(BucketId target, BucketId source, String prefix, boolean singleKey) {
+        return new RestoreOrMergeRequest(RestoreOrMergeJob.Kind.RESTORE, target, source, prefix, singleKey, true);
+    }
+
+    public static RestoreOrMergeRequest undelete(
+            BucketId bucket, @Nullable PointInTime deletedAfter, String prefix, boolean singleKey) {
+        BucketId source = new BucketId(bucket.value(), deletedAfter);
+        return new RestoreOrMergeRequest(RestoreOrMergeJob.Kind.UNDELETE, bucket, source, prefix, singleKey, true);
+    }
+
+    public static RestoreOrMergeRequest merge(BucketId target, BucketId branch, boolean overwrite) {
+        return new RestoreOrMergeRequest(RestoreOrMergeJob.Kind.MERGE, target, branch, "", false, overwrite);
+    }
+
+    public static RestoreOrMergeRequest extract(BucketId target, BucketId stagingBucket) {
+        return new RestoreOrMergeRequest(RestoreOrMergeJob.Kind.EXTRACT, target, stagingBucket, "", false, true);
+    }
+
+    /** Returns the first parameters of {@code start_change} and {@code preview_change}. */
+    List<@Nullable Object> parameters() {
+        return Arrays.<@Nullable Object>asList(
+                kind.name(),
+                target.value(),
+                source.value(),
+                SqlValues.pointInTime(source.at()),
+                prefix,
+                singleKey,
+                overwrite);
+    }
+}

@@ -1,0 +1,177 @@
+package dev.anvil.metadata.object;
+
+import dev.anvil.catalogue.DeletionRefused;
+import dev.anvil.catalogue.DeletionRequest;
+import dev.anvil.catalogue.DeletionResult;
+import dev.anvil.catalogue.DeletionSucceeded;
+import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.metadata.blob.BlobSqlParameters;
+import dev.anvil.metadata.database.ChangedKey;
+import dev.anvil.metadata.database.RegionalComponent;
+import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.VersionUuidConverter;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.VersionId;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.ConcurrencyFailureException;
+
+/**
+ * Deletes objects as S3 defines it: a given version permanently; otherwise the null version, or by creating a delete
+ * marker.
+ */
+@RegionalComponent
+public final class ObjectVersionDeleter {
+    private static final String DELETE = """
+            select * from delete_objects(
+                :bucket, :key, :version, :marker, :ifMatch, :ifUnmodifiedSince::timestamptz[], :ifSize, :bypass,
+                :reclaimDelay::interval, :original::timestamptz[], :restores)
+            order by place""";
+
+    private static final Map<Class<?>, List<String>> DELETE_ARRAYS = Map.of(
+            UUID.class,
+            List.of("bucket", "version", "marker"),
+            String.class,
+            List.of("key", "ifMatch", "ifUnmodifiedSince", "original"),
+            Long.class,
+            List.of("ifSize"),
+            Boolean.class,
+            List.of("bypass", "restores"));
+
+    /** The number of concurrent transactions of one request, so that a large one does not occupy all connections. */
+    private static final int MAX_CONCURRENT = 4;
+
+    private record Deletion(BucketId bucket, DeletionRequest request) {}
+
+    private final BlobSqlParameters blobs;
+    private final InstantSource clock;
+    private final WriteBatcher<Deletion, DeletionSucceeded> deletions;
+
+    public ObjectVersionDeleter(RegionalDatabase database, BlobSqlParameters blobs, InstantSource clock) {
+        this.blobs = blobs;
+        this.clock = clock;
+        this.deletions = new WriteBatcher<>(
+                database,
+                DELETE,
+                deletion -> new ChangedKey(deletion.bucket(), deletion.request().key()),
+                this::parameters,
+                DELETE_ARRAYS,
+                (row, _) -> succeeded(row));
+    }
+
+    public DeletionSucceeded delete(BucketId bucket, DeletionRequest deletion) {
+        return deletions.execute(new Deletion(bucket, deletion));
+    }
+
+    private Map<String, @Nullable Object> parameters(Deletion deletion) {
+        DeletionRequest request = deletion.request();
+        Map<String, @Nullable Object> parameters = new HashMap<>();
+        parameters.put("bucket", deletion.bucket().value());
+        parameters.put("key", request.key().value());
+        parameters.put("version", request.version() == null ? null : VersionUuidConverter.toUuid(request.version()));
+        ReplicaSourceVersion original = request.original();
+        parameters.put(
+                "marker",
+                VersionUuidConverter.toUuid(original == null ? VersionId.create(clock.instant()) : original.id()));
+        parameters.put("original", BlobSqlParameters.timestampOrNull(original == null ? null : original.modified()));
+        parameters.put("restores", original != null && original.restores());
+        parameters.put("ifMatch", request.preconditions().ifMatch());
+        parameters.put(
+                "ifUnmodifiedSince",
+                BlobSqlParameters.timestampOrNull(request.preconditions().ifUnmodifiedSince()));
+        parameters.put("ifSize", request.preconditions().ifSize());
+        parameters.put("bypass", request.bypassGovernance());
+        blobs.putAgeLimits(parameters);
+        return parameters;
+    }
+
+    private static DeletionSucceeded succeeded(ResultSet row) throws SQLException {
+        UUID version = row.getObject("version_id", UUID.class);
+        return new DeletionSucceeded(
+                version == null ? null : VersionUuidConverter.ofUuid(version),
+                row.getBoolean("delete_marker"),
+                row.getBoolean("existed"),
+                row.getBoolean("versioned"));
+    }
+
+    /** Deletes objects independently of each other. The results are in the order of the requests. */
+    public List<DeletionResult> deleteAll(BucketId bucket, List<DeletionRequest> requests) {
+        List<Deletion> all =
+                requests.stream().map(request -> new Deletion(bucket, request)).toList();
+        DeletionResult[] results = new DeletionResult[all.size()];
+        AtomicInteger next = new AtomicInteger();
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<?>> running = new ArrayList<>();
+            for (int worker = 0; worker < Math.min(MAX_CONCURRENT, results.length); worker++) {
+                running.add(executor.submit(() -> {
+                    for (int from = next.getAndAdd(WriteBatcher.MAX_BATCH_SIZE);
+                            from < results.length;
+                            from = next.getAndAdd(WriteBatcher.MAX_BATCH_SIZE)) {
+                        int to = Math.min(from + WriteBatcher.MAX_BATCH_SIZE, results.length);
+                        List<DeletionResult> deleted = deleteBatch(all.subList(from, to));
+                        for (int i = from; i < to; i++) {
+                            results[i] = deleted.get(i - from);
+                        }
+                    }
+                }));
+            }
+            for (Future<?> worker : running) {
+                await(worker);
+            }
+        }
+        return List.of(results);
+    }
+
+    private List<DeletionResult> deleteBatch(List<Deletion> batch) {
+        if (batch.size() == 1) {
+            return List.of(result(() -> deletions.execute(batch.getFirst())));
+        }
+        List<WriteBatcher.Outcome<DeletionSucceeded>> outcomes = deletions.executeBatch(batch);
+        return IntStream.range(0, batch.size())
+                .mapToObj(i -> result(() -> deletions.complete(batch.get(i), outcomes.get(i))))
+                .toList();
+    }
+
+    private static DeletionResult result(Supplier<DeletionSucceeded> deletion) {
+        try {
+            return deletion.get();
+        } catch (ServiceFailure e) {
+            return new DeletionRefused(e.refusal(), e.message());
+        } catch (ConcurrencyFailureException _) {
+            return new DeletionRefused(
+                    RefusalReason.CONFLICT, RefusalReason.CONFLICT.failure().message());
+        }
+    }
+
+    private static void await(Future<?> worker) {
+        try {
+            worker.get();
+        } catch (ExecutionException e) {
+            // The database is not available. Some objects may have been deleted; the whole batch can be repeated.
+            if (e.getCause() instanceof RuntimeException failure) {
+                throw failure;
+            }
+            throw new IllegalStateException(e.getCause());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("interrupted while deleting");
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package dev.anvil.metadata.usage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.Schema;
+import dev.anvil.metadata.database.TestPostgres;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+class TrafficSampleStoreIT {
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final TestPostgres database = TestPostgres.migrated(Schema.REGIONAL);
+    private Instant now = START.plusSeconds(60);
+    private final TrafficSampleStore samples = new TrafficSampleStore(
+            new RegionalDatabase(
+                    JdbcClient.create(database.dataSource()),
+                    new TransactionTemplate(new JdbcTransactionManager(database.dataSource()))),
+            () -> now);
+
+    private static byte[] sample(int value) {
+        return new byte[] {(byte) value};
+    }
+
+    @Test
+    void keepsTheSamplesOfAnHour() {
+        UUID one = new UUID(0, 1);
+        UUID other = new UUID(0, 2);
+        samples.store(one, Map.of(START, sample(1), START.plusSeconds(10), sample(2)));
+        samples.store(one, Map.of(START.plusSeconds(10), sample(3)));
+        samples.store(other, Map.of(START.plusSeconds(10), sample(3), START.minus(Duration.ofDays(1)), sample(9)));
+        assertThat(samples.after(Instant.EPOCH)).containsExactly(sample(1), sample(3), sample(3));
+        assertThat(samples.after(START)).hasSize(2);
+        assertThat(samples.after(Instant.ofEpochMilli(Long.MAX_VALUE))).isEmpty();
+
+        now = START.plus(Duration.ofHours(1)).plusSeconds(5);
+        samples.store(one, Map.of(now, sample(4)));
+        assertThat(samples.after(Instant.EPOCH)).containsExactly(sample(3), sample(3), sample(4));
+    }
+}

@@ -1,0 +1,274 @@
+package dev.anvil.standalone;
+
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.ServiceAddresses;
+import dev.anvil.client.FailureTolerance;
+import dev.anvil.console.session.Credentials;
+import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.log.StartupWaitLog;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.watchdog.GarbageCollectionWatchdog;
+import dev.anvil.standalone.meter.ConsoleMetrics;
+import dev.anvil.standalone.output.InstanceLogFile;
+import dev.anvil.standalone.output.OutputFileRotation;
+import dev.anvil.standalone.output.ReadyMessage;
+import dev.anvil.standalone.output.StartupProgress;
+import dev.anvil.standalone.peer.InitialBucketCreator;
+import dev.anvil.standalone.peer.InitialTenantCreator;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.process.ConsoleProcess;
+import dev.anvil.standalone.process.HangWatchdogScript;
+import dev.anvil.standalone.process.SelfLauncher;
+import dev.anvil.standalone.service.ServiceLauncher;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.Secrets;
+import dev.anvil.standalone.setting.ServiceRole;
+import dev.anvil.standalone.setting.UpSettings;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs all services in one process, from the start to the shutdown.
+ * <pre>
+ *   ports → secrets → PostgreSQL, services → region, tenant, app → drives found → files written: ready → console
+ *   signal → files removed → services drain → PostgreSQL stops
+ * </pre>
+ *
+ * <p>The files that signal readiness exist only while the instance is ready.
+ */
+final class InstanceLifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(InstanceLifecycle.class);
+
+    /** The exit codes of the JVM with -XX:+ExitOnOutOfMemoryError, of the watchdog, and after SIGKILL. */
+    private static final Map<String, String> CRASHES = Map.of(
+            "3",
+            " (out of memory)",
+            String.valueOf(GarbageCollectionWatchdog.EXIT_CODE),
+            " (out of memory: it only collected garbage)",
+            "137",
+            " (killed; anvil.out has the reason if it did not answer)");
+
+    private static final Set<Status.Code> UNREACHABLE = Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+    /** How long the message with the addresses waits for the console. */
+    private static final Duration CONSOLE_TIMEOUT = Duration.ofMinutes(1);
+
+    private final UpSettings requestedSettings;
+    private final DataFolder folder;
+    private final PrintStream out;
+    private final StartupProgress progress;
+    private final StartedComponents components = new StartedComponents();
+
+    InstanceLifecycle(UpSettings settings, PrintStream out) {
+        this.requestedSettings = settings;
+        this.folder = settings.folder();
+        this.out = out;
+        this.progress = new StartupProgress(out);
+    }
+
+    /** Never returns normally. A signal ends the process after all services have stopped. */
+    void run() throws IOException, InterruptedException {
+        GarbageCollectionWatchdog.start();
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
+        out.println("anvil in " + folder);
+        if (Files.exists(folder.settings())) {
+            out.println("  with " + requestedSettings.remembered() + "\n  from " + folder.settings()
+                    + ", which options and variables override");
+        }
+        requestedSettings.remembered().write(folder);
+        removeReadyFiles();
+        UpSettings settings = requestedSettings.withFreePorts(progress::print);
+        InstanceLogFile log = InstanceLogFile.to(folder.log(), settings.logFormat(), settings.logLevel());
+        OutOfMemoryHeapDumps dumps = new OutOfMemoryHeapDumps(folder.dumps());
+        DetachedProcessLauncher.lastExit().ifPresent(code -> reportCrash(code, dumps));
+        if (dumps.setPath()) {
+            BackgroundTask limit = BackgroundTask.every(Duration.ofHours(1), "heap-dumps", dumps::allowOnePerDay);
+            limit.start();
+            components.add("limit of heap dumps", limit);
+        }
+        components.add(
+                "rotation of output files",
+                OutputFileRotation.start(folder.console(), folder.postgres().resolve("postgres.log")));
+        Secrets secrets = Secrets.loadOrCreate(folder, settings.secrets(), new SecureRandom());
+        if (settings.roles().runs(ServiceRole.STORAGE)) {
+            DriveFolders drives = new DriveFolders(folder, settings.drives());
+            drives.requireMounted();
+            drives.create();
+        }
+        CompletableFuture<DatabaseUrls> databases = startDatabases(settings, secrets);
+        ServiceLauncher services =
+                components.add("services", ServiceLauncher.start(settings, secrets, databases, progress));
+        if (settings.roles().runs(ServiceRole.STORAGE)) {
+            new DriveFolders(folder, settings.drives()).markAsUsed();
+        }
+        Optional<InitialTenantCreator.AccessKey> accessKey = runFirstStart(settings, services);
+        if (settings.roles().runs(ServiceRole.GATEWAY)) {
+            HostPort gateway = new HostPort(
+                    settings.localHost(settings.api()), settings.api().port());
+            accessKey.ifPresent(key -> new InitialBucketCreator(gateway, key).create(settings.buckets()));
+        }
+        services.firstStartCompleted();
+        Optional<FailureTolerance> redundancy = ReadinessWaiter.await(settings, services, progress);
+        new ReadyInstanceEnvFiles(settings, secrets, databases.join(), accessKey)
+                .write(new ServiceAddresses(services.addresses()).toFile());
+        progress.print("ready");
+        HostPort management = withLocalHost(settings, settings.management());
+        HostPort s3 = settings.roles().runs(ServiceRole.GATEWAY) ? withLocalHost(settings, settings.s3()) : management;
+        // In a terminal, people stop and continue it with Ctrl-Z and `fg`.
+        components.add(
+                "liveness check",
+                HangWatchdogScript.start(management, s3, folder.dumps(), DetachedProcessLauncher.isDetached()));
+        // The output may be kept in the log of a container or of systemd. There, only the start that has generated the
+        // secret prints it.
+        boolean showSecret =
+                accessKey.filter(InitialTenantCreator.AccessKey::isNew).isPresent()
+                        || DetachedProcessLauncher.isDetached()
+                        || System.console() != null && System.console().isTerminal();
+        Optional<String> console =
+                startConsole(settings, secrets, services.consoleMetrics(), accessKey.filter(_ -> showSecret));
+        new ReadyMessage(settings, accessKey, showSecret, console, redundancy).print(out);
+        if (!DetachedProcessLauncher.isDetached()) {
+            log.showOnTerminal();
+        }
+        new CountDownLatch(1).await();
+    }
+
+    /**
+     * The console starts last, because everything else works without it. Returns its address when it answers.
+     *
+     * @param firstSignIn the address then contains a link that signs in once with this access key
+     */
+    private Optional<String> startConsole(
+            UpSettings settings,
+            Secrets secrets,
+            ConsoleMetrics metrics,
+            Optional<InitialTenantCreator.AccessKey> firstSignIn)
+            throws InterruptedException {
+        Optional<String> url = settings.consoleUrl();
+        if (url.isEmpty()) {
+            return url;
+        }
+        ConsoleProcess console = components.add(
+                "console",
+                ConsoleProcess.start(
+                        settings,
+                        secrets,
+                        new SelfLauncher(StandaloneApplication.class),
+                        metrics,
+                        firstSignIn.map(key -> Credentials.of(key.id(), key.secret()))));
+        Optional<String> address = console.awaitFirstStart(CONSOLE_TIMEOUT).map(path -> url.get() + path);
+        address.ifPresent(_ -> progress.print("console"));
+        return address;
+    }
+
+    private static HostPort withLocalHost(UpSettings settings, HostPort address) {
+        return new HostPort(settings.localHost(address), address.port());
+    }
+
+    private static void reportCrash(String exitCode, OutOfMemoryHeapDumps dumps) {
+        LOG.error(
+                "The previous process crashed; this process replaces it. Exit code {}{}; newest heap dump: {}",
+                exitCode,
+                CRASHES.getOrDefault(exitCode, ""),
+                dumps.newest().map(Path::toString).orElse("none"));
+    }
+
+    /** PostgreSQL starts at the same time as the services that do not need it. */
+    private CompletableFuture<DatabaseUrls> startDatabases(UpSettings settings, Secrets secrets) {
+        CompletableFuture<DatabaseUrls> started = new CompletableFuture<>();
+        Thread.ofPlatform().daemon().name("databases").start(() -> {
+            try {
+                started.complete(databases(settings, secrets));
+            } catch (Throwable e) {
+                // The metadata service waits for the result, whatever it is.
+                started.completeExceptionally(e);
+            }
+        });
+        return started;
+    }
+
+    private DatabaseUrls databases(UpSettings settings, Secrets secrets) throws IOException, InterruptedException {
+        if (!settings.roles().runs(ServiceRole.METADATA)) {
+            return settings.databases().orElse(DatabaseUrls.NONE);
+        }
+        if (settings.databases().isPresent()
+                && !EmbeddedPostgres.isOwn(
+                        folder.postgres(),
+                        secrets.postgresPassword(),
+                        settings.databases().get())) {
+            progress.print("using the databases in GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
+            return settings.databases().get();
+        }
+        return components
+                .add(
+                        "PostgreSQL",
+                        EmbeddedPostgres.start(
+                                folder.postgres(), secrets.postgresPassword(), System.getenv(), progress))
+                .urls();
+    }
+
+    private static Optional<InitialTenantCreator.AccessKey> runFirstStart(UpSettings settings, ServiceLauncher services)
+            throws InterruptedException {
+        if (services.metadata().isEmpty()) {
+            return Optional.empty();
+        }
+        ManagedChannel channel = services.channels().open(services.metadata());
+        try {
+            return runFirstStart(new InitialTenantCreator(channel), settings, services.metadata());
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    /** The metadata service may run on another node that has not started yet. */
+    private static Optional<InitialTenantCreator.AccessKey> runFirstStart(
+            InitialTenantCreator firstStart, UpSettings settings, List<HostPort> metadata) throws InterruptedException {
+        StartupWaitLog wait = new StartupWaitLog("the metadata service at " + metadata, InstantSource.system());
+        while (true) {
+            try {
+                Optional<InitialTenantCreator.AccessKey> accessKey = firstStart.runUnlessDeleted(settings.region());
+                wait.succeeded();
+                return accessKey;
+            } catch (StatusRuntimeException e) {
+                if (!UNREACHABLE.contains(e.getStatus().getCode())) {
+                    throw e;
+                }
+                wait.failed(e.getStatus().toString());
+                Thread.sleep(RETRY_INTERVAL);
+            }
+        }
+    }
+
+    private void removeReadyFiles() throws IOException {
+        Files.deleteIfExists(folder.pid());
+        Files.deleteIfExists(folder.env());
+        Files.deleteIfExists(folder.services());
+    }
+
+    private void stop() {
+        try {
+            removeReadyFiles();
+        } catch (IOException e) {
+            out.println(
+                    "anvil: cannot delete the files that mark a running instance in " + folder + ": " + e.getMessage());
+        }
+        components.close(out);
+    }
+}

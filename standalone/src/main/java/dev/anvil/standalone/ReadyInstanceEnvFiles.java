@@ -1,0 +1,65 @@
+package dev.anvil.standalone;
+
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.standalone.peer.InitialTenantCreator;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.Secrets;
+import dev.anvil.standalone.setting.ServiceRole;
+import dev.anvil.standalone.setting.UpSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The files that exist while the instance is ready, with everything that clients and other nodes need. */
+record ReadyInstanceEnvFiles(
+        UpSettings settings,
+        Secrets secrets,
+        DatabaseUrls databases,
+        Optional<InitialTenantCreator.AccessKey> accessKey) {
+    /**
+     * Writes the process id first and the environment last, so that a program that waits for either file finds the rest
+     * as well.
+     */
+    void write(EnvFile services) throws IOException {
+        DataFolder folder = settings.folder();
+        services.write(folder.services());
+        Path pid = folder.root().resolve(".anvil.pid.new");
+        Files.writeString(pid, ProcessHandle.current().pid() + "\n");
+        EnvFile env = env();
+        Files.move(pid, folder.pid(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        env.write(folder.env());
+    }
+
+    EnvFile env() {
+        Map<String, String> variables = new LinkedHashMap<>();
+        if (settings.roles().runs(ServiceRole.GATEWAY)) {
+            variables.put(InstanceVariableNames.ENDPOINT, settings.apiUrl());
+            variables.put(InstanceVariableNames.S3_ENDPOINT, settings.s3Url());
+            settings.consoleUrl().ifPresent(url -> variables.put(InstanceVariableNames.CONSOLE, url));
+        }
+        variables.put(InstanceVariableNames.MANAGEMENT, settings.managementUrl());
+        variables.put(InstanceVariableNames.CLUSTER, settings.cluster().listen().text());
+        settings.network().ifPresent(network -> variables.put(PersistedStartOptions.NETWORK, network.host()));
+        accessKey.ifPresent(key -> {
+            variables.put(InstanceVariableNames.ACCESS_KEY_ID, key.id());
+            variables.put(InstanceVariableNames.SECRET_ACCESS_KEY, key.secret());
+        });
+        variables.put(InstanceVariableNames.REGION, settings.region().value());
+        variables.put(InstanceVariableNames.NODE_REGION, settings.region().value());
+        if (!databases.equals(DatabaseUrls.NONE)) {
+            variables.put(InstanceVariableNames.GLOBAL_DATABASE_URL, databases.global());
+            variables.put(InstanceVariableNames.REGIONAL_DATABASE_URL, databases.regional());
+        }
+        variables.put(InstanceVariableNames.JWT_SECRET, secrets.jwt());
+        variables.put(InstanceVariableNames.SECRET_ENCRYPTION_KEY, secrets.encryptionKey());
+        variables.put(InstanceVariableNames.CLUSTER_SECRET, secrets.cluster());
+        return new EnvFile(variables);
+    }
+}

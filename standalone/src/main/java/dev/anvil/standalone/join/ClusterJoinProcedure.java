@@ -1,0 +1,97 @@
+package dev.anvil.standalone.join;
+
+import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.standalone.join.InvitationKey.Sender;
+import dev.anvil.standalone.join.rpc.JoinClient;
+import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.UpSettings;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The steps before this machine starts as a node of the cluster that has invited it. */
+public final class ClusterJoinProcedure {
+    private static final int GREETING_BYTES = 16;
+
+    private final JoinToken token;
+    private final UpSettings settings;
+
+    /** @param settings with free ports */
+    public ClusterJoinProcedure(JoinToken token, UpSettings settings) {
+        this.token = token;
+        this.settings = settings;
+    }
+
+    /** Fails if a firewall blocks a port of the inviting node. */
+    public void requireReachableNode() {
+        List<String> blocked = new ArrayList<>();
+        for (int port : new int[] {token.apiPort(), token.s3Port()}) {
+            if (!PortProbe.acceptsTcp(token.host(), port)) {
+                blocked.add(port + "/tcp");
+            }
+        }
+        if (!PortProbe.answersQuic(token.host(), token.clusterPort())) {
+            blocked.add(token.clusterPort() + "/udp");
+        }
+        if (!blocked.isEmpty()) {
+            throw new ClientFailure("this machine does not reach " + token.host() + " at " + String.join(", ", blocked)
+                    + ": check that anvil runs there, and open these ports in its firewall for this machine");
+        }
+    }
+
+    /** Returns the variables of the cluster. Fails if the inviting node does not reach a port of this machine. */
+    public Map<String, String> requestSettings() throws IOException {
+        byte[] greeting = new byte[GREETING_BYTES];
+        new SecureRandom().nextBytes(greeting);
+        InvitationKey key = InvitationKey.of(token.code());
+        byte[] request = key.encrypt(
+                Sender.NEW_NODE, JoiningNodeAddresses.of(settings, greeting).toMessage());
+        try (PortProbeListener _ = PortProbeListener.listen(
+                List.of(socket(settings.api()), socket(settings.s3())),
+                socket(new HostPort(
+                        settings.cluster().listen().host(),
+                        settings.cluster().listen().port())),
+                greeting)) {
+            Map<String, String> answer = key.decrypt(
+                            Sender.INVITING_NODE,
+                            JoinClient.join(new HostPort(token.host(), token.apiPort()), key.id(), request))
+                    .orElseThrow(() -> new ClientFailure("the answer of " + token.host()
+                            + " does not belong to this invitation: it was changed on the" + " way"))
+                    .values();
+            String unreachable = answer.get(JoinRequestHandler.UNREACHABLE);
+            if (unreachable != null) {
+                String address = settings.network().orElseThrow().host();
+                throw new ClientFailure(token.host() + " does not reach this machine at " + address + ", port "
+                        + unreachable + ": open these ports in the firewall of this machine, or give the right address"
+                        + " with --network. The invitation is still valid");
+            }
+            return answer;
+        }
+    }
+
+    private static InetSocketAddress socket(HostPort address) {
+        return new InetSocketAddress(address.host(), address.port());
+    }
+
+    /** Stores the settings of the cluster, so that {@code anvil up} starts the node. */
+    public void write(Map<String, String> cluster) throws IOException {
+        Map<String, String> secrets = new HashMap<>(cluster);
+        secrets.keySet().retainAll(NewNodeEnvironmentVariables.SECRETS);
+        Map<String, String> others = new HashMap<>(cluster);
+        others.keySet().removeAll(NewNodeEnvironmentVariables.SECRETS);
+        others.put(
+                PersistedStartOptions.NETWORK, settings.network().orElseThrow().host());
+        // The options of this command.
+        others.putAll(settings.remembered().values());
+        Files.createDirectories(settings.folder().root());
+        new EnvFile(secrets).write(settings.folder().secrets());
+        new PersistedStartOptions(others).write(settings.folder());
+    }
+}

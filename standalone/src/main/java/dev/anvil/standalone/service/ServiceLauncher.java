@@ -1,0 +1,414 @@
+package dev.anvil.standalone.service;
+
+import dev.anvil.client.ClientFailure;
+import dev.anvil.gateway.GatewayApplication;
+import dev.anvil.gateway.http.ReadinessCondition;
+import dev.anvil.gateway.http.oneport.InterNodeRelayTarget;
+import dev.anvil.gc.GcWorkerApplication;
+import dev.anvil.membership.MembershipApplication;
+import dev.anvil.membership.peer.OwnNodeId;
+import dev.anvil.metadata.MetadataApplication;
+import dev.anvil.metadata.peer.MembershipRegistration;
+import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.memory.MemoryBudget;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.tls.ClusterTls;
+import dev.anvil.standalone.join.Invitations;
+import dev.anvil.standalone.join.JoinRequestHandler;
+import dev.anvil.standalone.join.NewNodeEnvironmentVariables;
+import dev.anvil.standalone.join.rpc.JoinGrpcService;
+import dev.anvil.standalone.meter.CombinedMetricsRegistry;
+import dev.anvil.standalone.meter.ConsoleMetrics;
+import dev.anvil.standalone.meter.MetricSource;
+import dev.anvil.standalone.meter.ServiceLabelMeterFilter;
+import dev.anvil.standalone.node.ClusterCertificates;
+import dev.anvil.standalone.node.InterNodeGrpcServer;
+import dev.anvil.standalone.output.StartupProgress;
+import dev.anvil.standalone.peer.AuditLogClient;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.Secrets;
+import dev.anvil.standalone.setting.ServiceRole;
+import dev.anvil.standalone.setting.UpSettings;
+import dev.anvil.storage.StorageNodeApplication;
+import io.grpc.BindableService;
+import io.grpc.netty.NettyServerBuilder;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.boot.grpc.server.autoconfigure.GrpcServerExecutorProvider;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.ResolvableType;
+import org.springframework.grpc.server.ServerBuilderCustomizer;
+import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
+
+/**
+ * Starts and stops the five services. Each starts as soon as the services that it needs are available:
+ * <pre>
+ *   membership ───────────────┬── storage-node
+ *                             ├── gateway, gc-worker
+ *   databases ─── metadata ───┘
+ * </pre>
+ *
+ * <p>If this node does not run a service, the settings contain the address of another one.
+ */
+public final class ServiceLauncher implements AutoCloseable {
+    static final String MEMBERSHIP = "membership";
+    static final String METADATA = "metadata";
+    static final String STORAGE = "storage-node";
+    static final String GC_WORKER = "gc-worker";
+    static final String GATEWAY = "gateway";
+
+    /** The services for clients stop first, those for other services last. */
+    private static final List<String> STOP_ORDER = List.of(GATEWAY, GC_WORKER, STORAGE, METADATA, MEMBERSHIP);
+
+    private final InProcessServerRegistry local = new InProcessServerRegistry();
+    private final MemoryBudget memory = MemoryBudget.ofThisProcess();
+    private final ClassMetadataCache classes = new ClassMetadataCache();
+    private final ConcurrentMap<String, RunningService> running = new ConcurrentHashMap<>();
+    private final ConsoleMetrics consoleMetrics = new ConsoleMetrics();
+    private final ServiceEnvironmentVariables variables;
+    private final UpSettings settings;
+    private final StartupProgress progress;
+
+    /** The certificates for connections to other nodes, if they use TLS. */
+    private final Optional<ClusterTls> tls;
+
+    private final InterNodeGrpcServer nodeServer;
+    private final ServiceChannelFactory channels;
+    private volatile boolean firstStartCompleted;
+
+    ServiceLauncher(ServiceEnvironmentVariables variables, UpSettings settings, StartupProgress progress) {
+        this.variables = variables;
+        this.settings = settings;
+        this.progress = progress;
+        ClusterSecret secret = ClusterSecret.of(variables.secrets().cluster());
+        this.tls = ClusterTls.of(System.getenv())
+                .or(() -> settings.network().map(_ -> ClusterCertificates.issue(secret, Instant.now())));
+        ClusterSecretProof credential = new ClusterSecretProof(secret, InstantSource.system());
+        this.channels = new ServiceChannelFactory(credential, local, tls);
+        this.nodeServer = new InterNodeGrpcServer(credential);
+    }
+
+    public static ServiceLauncher start(
+            UpSettings settings, Secrets secrets, CompletableFuture<DatabaseUrls> databases, StartupProgress progress) {
+        ServiceLauncher services =
+                new ServiceLauncher(new ServiceEnvironmentVariables(settings, secrets), settings, progress);
+        try (ExecutorService executor = Executors.newFixedThreadPool(STOP_ORDER.size())) {
+            services.startAll(executor, databases);
+            services.startNodeServer();
+            services.classes.clear();
+            return services;
+        } catch (CompletionException e) {
+            services.close();
+            throw services.toStartFailure(e);
+        }
+    }
+
+    private void startAll(ExecutorService executor, CompletableFuture<DatabaseUrls> databases) {
+        CompletableFuture<Optional<RunningService>> membership =
+                startIfEnabled(executor, MEMBERSHIP, variables::membership);
+        CompletableFuture<Optional<RunningService>> metadata =
+                startIfEnabled(executor, METADATA, () -> variables.metadata(databases.join()));
+        CompletableFuture<RequiredServiceAddresses> membershipAddress =
+                membership.thenApply(found -> requiredAddresses(found, Optional.empty()));
+        CompletableFuture<RequiredServiceAddresses> allAddresses =
+                membership.thenCombine(metadata, this::requiredAddresses);
+        CompletableFuture.allOf(
+                        metadata.thenAcceptBoth(membershipAddress, ServiceLauncher::registerMetadata),
+                        startAfter(executor, membershipAddress, STORAGE, variables::storage),
+                        startAfter(executor, allAddresses, GATEWAY, variables::gateway),
+                        startAfter(executor, allAddresses, GC_WORKER, variables::worker))
+                .join();
+    }
+
+    private static void registerMetadata(Optional<RunningService> metadata, RequiredServiceAddresses addresses) {
+        metadata.ifPresent(service -> service.context()
+                .getBean(MembershipRegistration.class)
+                .register(addresses.membership(), addresses.host()));
+    }
+
+    /** In a network, other nodes call the services of this one through a single port. */
+    private void startNodeServer() {
+        if (settings.network().isEmpty()) {
+            return;
+        }
+        Optional<HostPort> separatePort = settings.separateNodePort();
+        try {
+            nodeServer.start(
+                    separatePort.orElse(new HostPort(ServiceEnvironmentVariables.LOOPBACK, 0)),
+                    separatePort.flatMap(_ -> tls),
+                    this::applyLimits);
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    /** Applies the settings that Spring applies to the server of each service. */
+    private void applyLimits(NettyServerBuilder builder) {
+        ConfigurableApplicationContext service =
+                running.values().iterator().next().context();
+        service.<ServerBuilderCustomizer<NettyServerBuilder>>getBeanProvider(
+                        ResolvableType.forClassWithGenerics(ServerBuilderCustomizer.class, NettyServerBuilder.class))
+                .orderedStream()
+                .forEach(customizer -> customizer.customize(builder));
+        builder.executor(service.getBean(GrpcServerExecutorProvider.class).getExecutor());
+    }
+
+    private CompletableFuture<Optional<RunningService>> startIfEnabled(
+            ExecutorService executor, String name, Supplier<Map<String, String>> serviceVariables) {
+        if (!settings.roles().runs(roleOf(name))) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return CompletableFuture.supplyAsync(() -> Optional.of(launch(name, serviceVariables.get())), executor);
+    }
+
+    private CompletableFuture<Void> startAfter(
+            ExecutorService executor,
+            CompletableFuture<RequiredServiceAddresses> needed,
+            String name,
+            Function<RequiredServiceAddresses, Map<String, String>> serviceVariables) {
+        if (!settings.roles().runs(roleOf(name))) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return needed.thenAcceptAsync(addresses -> launch(name, serviceVariables.apply(addresses)), executor);
+    }
+
+    /** Returns the addresses of this node's services, or those of other nodes from the settings. */
+    private RequiredServiceAddresses requiredAddresses(
+            Optional<RunningService> membership, Optional<RunningService> metadata) {
+        return new RequiredServiceAddresses(
+                membership
+                        .map(_ -> List.of(localAddress(MEMBERSHIP)))
+                        .orElse(settings.roles().membership()),
+                metadata.map(_ -> List.of(localAddress(METADATA)))
+                        .orElse(settings.roles().metadata()),
+                hostId());
+    }
+
+    RunningService launch(String name, Map<String, String> serviceVariables) {
+        RunningService service = RunningService.start(
+                name, applicationOf(name), serviceVariables, context -> registerBeans(name, context));
+        running.put(name, service);
+        progress.print(name);
+        return service;
+    }
+
+    private void registerBeans(String name, GenericApplicationContext context) {
+        RunningService.register(context, ClassMetadataCache.NAME, ClassMetadataCache.class, () -> classes);
+        RunningService.register(context, "localServers", InProcessServerRegistry.class, () -> local);
+        RunningService.register(context, "memoryBudget", MemoryBudget.class, memory::forAnotherService);
+        RunningService.register(
+                context, "serviceLabel", ServiceLabelMeterFilter.class, () -> new ServiceLabelMeterFilter(name));
+        if (name.equals(GATEWAY)) {
+            RunningService.register(context, "firstStart", ReadinessCondition.class, () -> this::firstStartProblem);
+        }
+        settings.nodeAddress().ifPresent(address -> registerNetwork(name, context, address));
+        if (roleOf(name) == settings.roles().managementService()) {
+            Set<String> others = STOP_ORDER.stream()
+                    .filter(other -> !other.equals(name) && settings.roles().runs(roleOf(other)))
+                    .collect(Collectors.toSet());
+            RunningService.register(
+                    context,
+                    CombinedServicesHealth.NAME,
+                    CombinedServicesHealth.class,
+                    () -> new CombinedServicesHealth(running, others));
+            RunningService.register(
+                    context,
+                    "metrics",
+                    PrometheusRegistry.class,
+                    () -> new CombinedMetricsRegistry(this::metricSources));
+        }
+    }
+
+    private void registerNetwork(String name, GenericApplicationContext context, HostPort address) {
+        // If the certificates are in files, each service creates this bean itself.
+        if (ClusterTls.of(System.getenv()).isEmpty()) {
+            RunningService.register(context, "nodeTls", ClusterTls.class, tls::orElseThrow);
+        }
+        if (name.equals(GATEWAY)) {
+            if (settings.separateNodePort().isEmpty()) {
+                RunningService.register(
+                        context,
+                        "nodePort",
+                        InterNodeRelayTarget.class,
+                        () -> new InterNodeRelayTarget(tls.orElseThrow(), nodeServer::localAddress));
+            }
+            RunningService.register(context, "joinService", BindableService.class, this::joinService);
+            return;
+        }
+        if (name.equals(STORAGE)) {
+            // The drives are announced with this address. Services of this process call them without a socket.
+            local.add(
+                    address,
+                    context.getEnvironment().getRequiredProperty("spring.grpc.server.inprocess.name"),
+                    List.of());
+        }
+        context.addApplicationListener(new ApplicationListener<GrpcServerStartedEvent>() {
+            @Override
+            public void onApplicationEvent(GrpcServerStartedEvent event) {
+                nodeServer.add(event.getServer().getImmutableServices());
+            }
+        });
+    }
+
+    private JoinGrpcService joinService() {
+        JoinRequestHandler admission = new JoinRequestHandler(
+                new Invitations(settings.folder()),
+                NewNodeEnvironmentVariables.forNewNode(settings, variables.secrets()),
+                new AuditLogClient(() -> channels.open(metadata()))::nodeJoined,
+                InstantSource.system());
+        return new JoinGrpcService(admission::admit);
+    }
+
+    /** Opens channels to the services of this node and others. */
+    public ServiceChannelFactory channels() {
+        return channels;
+    }
+
+    /** Returns the services that run at present. */
+    private Iterator<MetricSource> metricSources() {
+        return Stream.<MetricSource>concat(running.values().stream(), Stream.of(consoleMetrics))
+                .iterator();
+    }
+
+    /** The metrics of the console, which its process reports. */
+    public ConsoleMetrics consoleMetrics() {
+        return consoleMetrics;
+    }
+
+    /**
+     * Lets the gateway report that it is ready. Before, the access key and the buckets that clients expect may be
+     * missing.
+     */
+    public void firstStartCompleted() {
+        firstStartCompleted = true;
+    }
+
+    private Optional<String> firstStartProblem() {
+        return firstStartCompleted
+                ? Optional.empty()
+                : Optional.of("the first access key and the buckets in the settings are not created yet");
+    }
+
+    static Class<?> applicationOf(String name) {
+        return switch (roleOf(name)) {
+            case MEMBERSHIP -> MembershipApplication.class;
+            case METADATA -> MetadataApplication.class;
+            case STORAGE -> StorageNodeApplication.class;
+            case WORKER -> GcWorkerApplication.class;
+            case GATEWAY -> GatewayApplication.class;
+        };
+    }
+
+    private static ServiceRole roleOf(String name) {
+        return switch (name) {
+            case MEMBERSHIP -> ServiceRole.MEMBERSHIP;
+            case METADATA -> ServiceRole.METADATA;
+            case STORAGE -> ServiceRole.STORAGE;
+            case GC_WORKER -> ServiceRole.WORKER;
+            default -> ServiceRole.GATEWAY;
+        };
+    }
+
+    /** The message for the user is in the innermost cause. */
+    private RuntimeException toStartFailure(CompletionException failure) {
+        Throwable rootCause = failure;
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof InvalidSettingException invalidSetting) {
+                return invalidSetting;
+            }
+            rootCause = cause;
+        }
+        return new ClientFailure(
+                "a service failed to start (" + rootCause.getMessage() + "): see "
+                        + settings.folder().log(),
+                failure);
+    }
+
+    /** The addresses of the catalogue; empty if this node does not need it. */
+    public List<HostPort> metadata() {
+        return running.containsKey(METADATA)
+                ? List.of(localAddress(METADATA))
+                : settings.roles().metadata();
+    }
+
+    /** The addresses of membership; empty if this node does not need it. */
+    public List<HostPort> membership() {
+        return running.containsKey(MEMBERSHIP)
+                ? List.of(localAddress(MEMBERSHIP))
+                : settings.roles().membership();
+    }
+
+    /** The host id that all services of this process share; empty without membership. */
+    public String hostId() {
+        RunningService membership = running.get(MEMBERSHIP);
+        return membership == null
+                ? ""
+                : membership.context().getBean(OwnNodeId.class).node().toString();
+    }
+
+    private HostPort localAddress(String name) {
+        RunningService service = running.get(name);
+        if (service == null) {
+            throw new IllegalStateException(name + " is not running");
+        }
+        return new HostPort(ServiceEnvironmentVariables.LOOPBACK, service.grpcPort());
+    }
+
+    /** The addresses of the services, for the status command. */
+    public Map<String, String> addresses() {
+        Map<String, String> addresses = new LinkedHashMap<>();
+        if (running.containsKey(GATEWAY)) {
+            addresses.put(GATEWAY, settings.api().toString());
+            addresses.put("s3", settings.s3().toString());
+        }
+        for (String name : List.of(METADATA, STORAGE, MEMBERSHIP)) {
+            if (running.containsKey(name)) {
+                addresses.put(name, localAddress(name).toString());
+            }
+        }
+        if (running.containsKey(GC_WORKER)) {
+            addresses.put(GC_WORKER, "-");
+        }
+        addresses.put("management", settings.management().toString());
+        return addresses;
+    }
+
+    @Override
+    public void close() {
+        try {
+            nodeServer.close();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        for (String name : STOP_ORDER) {
+            RunningService service = running.get(name);
+            if (service != null) {
+                service.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.anvil.standalone.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.anvil.membership.v1.ClusterView;
+import dev.anvil.membership.v1.GetViewRequest;
+import dev.anvil.membership.v1.MembershipServiceGrpc;
+import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.tls.ClusterTls;
+import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class InterNodeGrpcServerTest {
+    private static final ClusterSecret SECRET = ClusterSecret.of("the secret of this cluster");
+
+    private final InterNodeGrpcServer server =
+            new InterNodeGrpcServer(new ClusterSecretProof(SECRET, InstantSource.system()));
+
+    private static final class View extends MembershipServiceGrpc.MembershipServiceImplBase {
+        @Override
+        public void getView(GetViewRequest request, StreamObserver<ClusterView> observer) {
+            observer.onNext(ClusterView.newBuilder().setRegion("here").build());
+            observer.onCompleted();
+        }
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        server.add(List.of(new View().bindService()));
+        server.start(new HostPort("127.0.0.1", 0), Optional.of(certificate(SECRET)), _ -> {});
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        server.close();
+    }
+
+    private static ClusterTls certificate(ClusterSecret secret) {
+        return ClusterCertificates.issue(secret, Instant.now());
+    }
+
+    private String regionWith(Optional<ClusterTls> tls) {
+        HostPort address =
+                new HostPort("127.0.0.1", server.localAddress().orElseThrow().getPort());
+        ManagedChannel channel = new ServiceChannelFactory(
+                        new ClusterSecretProof(SECRET, InstantSource.system()), new InProcessServerRegistry(), tls)
+                .open(address);
+        try {
+            return MembershipServiceGrpc.newBlockingStub(channel)
+                    .getView(GetViewRequest.getDefaultInstance())
+                    .getRegion();
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void nodesWithTheSameSecretTrustEachOther() {
+        assertThat(regionWith(Optional.of(certificate(SECRET)))).isEqualTo("here");
+    }
+
+    @Test
+    void connectionsWithoutAHandshakeAreLimited() throws IOException {
+        InetSocketAddress address = server.localAddress().orElseThrow();
+        List<Socket> silent = new ArrayList<>();
+        try {
+            for (int i = 0; i < 2 * InterNodeGrpcServer.MAX_UNVERIFIED_CONNECTIONS; i++) {
+                silent.add(new Socket(address.getAddress(), address.getPort()));
+            }
+            // Less than the time after which Netty ends a handshake.
+            silent.getFirst().setSoTimeout(8_000);
+            assertThat(silent.getFirst().getInputStream().read()).isEqualTo(-1);
+            assertThat(regionWith(Optional.of(certificate(SECRET)))).isEqualTo("here");
+        } finally {
+            for (Socket socket : silent) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void clientsWithoutTheSecretAreRefused() {
+        ClusterTls other = certificate(ClusterSecret.of("the secret of another cluster"));
+        assertThatThrownBy(() -> regionWith(Optional.of(other))).isInstanceOf(StatusRuntimeException.class);
+        assertThatThrownBy(() -> regionWith(Optional.empty())).isInstanceOf(StatusRuntimeException.class);
+    }
+}

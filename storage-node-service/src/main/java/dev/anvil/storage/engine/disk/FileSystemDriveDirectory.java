@@ -1,0 +1,184 @@
+package dev.anvil.storage.engine.disk;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link DriveDirectory} in a folder of a file system. */
+public final class FileSystemDriveDirectory implements DriveDirectory {
+    private final Path folder;
+    private final boolean directIo;
+    private final int driveCount;
+    private final SharedFileSystemSpace space;
+    private final DirectWriteBufferPool staging = new DirectWriteBufferPool();
+    private volatile @Nullable FileStore fileStore;
+
+    /**
+     * @param directIo whether large writes bypass the page cache, if the file system supports it
+     * @param driveCount how many drives are on this file system; each counts an equal part of its space
+     * @param space the same object for all of them
+     */
+    public FileSystemDriveDirectory(Path folder, boolean directIo, int driveCount, SharedFileSystemSpace space) {
+        this.folder = folder;
+        this.directIo = directIo;
+        this.driveCount = driveCount;
+        this.space = space;
+    }
+
+    /**
+     * Creates the folder of a drive, accessible only to the user of this process. An existing folder is not changed.
+     */
+    public static void createFolder(Path folder) throws IOException {
+        Files.createDirectories(folder, ownerOnly(folder, "rwx------"));
+    }
+
+    private static FileAttribute<?>[] ownerOnly(Path path, String permissions) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+                }
+                : new FileAttribute<?>[0];
+    }
+
+    @Override
+    public List<String> list() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return namesOf(files);
+        }
+    }
+
+    /** A read error during the iteration is unchecked, but callers handle it like any other I/O error. */
+    static List<String> namesOf(Stream<Path> files) throws IOException {
+        try {
+            return files.map(file -> file.getFileName().toString()).toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    @Override
+    public DriveFile create(String name) throws IOException {
+        return openForWriting(name, StandardOpenOption.CREATE_NEW);
+    }
+
+    @Override
+    public boolean allocate(String name, long bytes) throws IOException {
+        if (!directIo) {
+            return false;
+        }
+        create(name).close();
+        boolean allocated = FileAllocator.allocate(folder.resolve(name), bytes);
+        if (!allocated) {
+            delete(name);
+        }
+        return allocated;
+    }
+
+    @Override
+    public DriveFile reopen(String name) throws IOException {
+        return openForWriting(name);
+    }
+
+    @Override
+    public DriveFile open(String name) throws IOException {
+        return ChannelFile.complete(openChannel(folder.resolve(name)));
+    }
+
+    @Override
+    public ReadableFile openUncached(String name) throws IOException {
+        ReadableFile direct = directIo ? DirectReader.open(folder.resolve(name), staging) : null;
+        // Without direct I/O, the file is read through the page cache.
+        return direct != null ? direct : open(name);
+    }
+
+    private DriveFile openForWriting(String name, OpenOption... options) throws IOException {
+        Path file = folder.resolve(name);
+        FileChannel channel = openChannel(file, options);
+        try {
+            DirectWriter direct = directIo ? DirectWriter.open(file, staging) : null;
+            ChannelFile channelFile = ChannelFile.forOverwriting(channel, direct);
+            return direct != null && channelFile.size() > 0
+                    ? new WriteCombiningFile(channelFile, direct, staging)
+                    : channelFile;
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
+    private static FileChannel openChannel(Path file, OpenOption... more) throws IOException {
+        Set<OpenOption> options = new HashSet<>(List.of(more));
+        options.add(StandardOpenOption.READ);
+        options.add(StandardOpenOption.WRITE);
+        try {
+            return FileChannel.open(file, options, ownerOnly(file, "rw-------"));
+        } catch (IOException e) {
+            throw ChannelFile.translate(e);
+        }
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        Files.deleteIfExists(folder.resolve(name));
+    }
+
+    @Override
+    public void rename(String from, String to) throws IOException {
+        Files.move(folder.resolve(from), folder.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public void syncDirectory() throws IOException {
+        try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
+            directory.force(true);
+        }
+    }
+
+    @Override
+    public long usableBytes() throws IOException {
+        return fileStore().getUsableSpace();
+    }
+
+    @Override
+    public long totalBytes() throws IOException {
+        return fileStore().getTotalSpace() / driveCount;
+    }
+
+    /** To find the file store, the JDK reads the list of all mounts, so this is done once. */
+    private FileStore fileStore() throws IOException {
+        FileStore known = fileStore;
+        if (known == null) {
+            known = Files.getFileStore(folder);
+            fileStore = known;
+        }
+        return known;
+    }
+
+    @Override
+    public int driveCount() {
+        return driveCount;
+    }
+
+    @Override
+    public SharedFileSystemSpace space() {
+        return space;
+    }
+
+    @Override
+    public String toString() {
+        return folder.toString();
+    }
+}

@@ -1,6 +1,0 @@
-package dev.anvil.storage.rpc;
-
-import dev.anvil.storage.engine.ShardUnitData;
-
-/** A unit to be sent, in a buffer that returns to its pool when it is sent. */
-record OutgoingUnit(ShardUnitData unit, ReadBufferPool.PooledBuffer pooledBuffer) {}
