@@ -57,7 +57,7 @@ final class BootstrapCommand implements Callable<Integer> {
                         ClusterTls.of(environment))
                 .open(metadata);
         try {
-            InitialTenantCreator.AccessKey key = new InitialTenantCreator(channel).run(region);
+            InitialTenantCreator.InitialAccessKey key = new InitialTenantCreator(channel).run(region);
             output.show(
                     new Administrator(key.id(), key.secret(), region.value()),
                     () -> InstanceVariableNames.ACCESS_KEY_ID + "=" + key.id() + "\n"

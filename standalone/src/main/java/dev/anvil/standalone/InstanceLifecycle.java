@@ -118,7 +118,7 @@ final class InstanceLifecycle {
         if (settings.roles().runs(ServiceRole.STORAGE)) {
             new DriveFolders(folder, settings.drives()).markAsUsed();
         }
-        Optional<InitialTenantCreator.AccessKey> accessKey = runFirstStart(settings, services);
+        Optional<InitialTenantCreator.InitialAccessKey> accessKey = runFirstStart(settings, services);
         if (settings.roles().runs(ServiceRole.GATEWAY)) {
             HostPort gateway = new HostPort(
                     settings.localHost(settings.api()), settings.api().port());
@@ -138,7 +138,7 @@ final class InstanceLifecycle {
         // The output may be kept in the log of a container or of systemd. There, only the start that has generated the
         // secret prints it.
         boolean showSecret =
-                accessKey.filter(InitialTenantCreator.AccessKey::isNew).isPresent()
+                accessKey.filter(InitialTenantCreator.InitialAccessKey::isNew).isPresent()
                         || DetachedProcessLauncher.isDetached()
                         || System.console() != null && System.console().isTerminal();
         Optional<String> console =
@@ -159,7 +159,7 @@ final class InstanceLifecycle {
             UpSettings settings,
             Secrets secrets,
             ConsoleMetrics metrics,
-            Optional<InitialTenantCreator.AccessKey> firstSignIn)
+            Optional<InitialTenantCreator.InitialAccessKey> firstSignIn)
             throws InterruptedException {
         Optional<String> url = settings.consoleUrl();
         if (url.isEmpty()) {
@@ -224,8 +224,8 @@ final class InstanceLifecycle {
                 .urls();
     }
 
-    private static Optional<InitialTenantCreator.AccessKey> runFirstStart(UpSettings settings, ServiceLauncher services)
-            throws InterruptedException {
+    private static Optional<InitialTenantCreator.InitialAccessKey> runFirstStart(
+            UpSettings settings, ServiceLauncher services) throws InterruptedException {
         if (services.metadata().isEmpty()) {
             return Optional.empty();
         }
@@ -238,12 +238,13 @@ final class InstanceLifecycle {
     }
 
     /** The metadata service may run on another node that has not started yet. */
-    private static Optional<InitialTenantCreator.AccessKey> runFirstStart(
+    private static Optional<InitialTenantCreator.InitialAccessKey> runFirstStart(
             InitialTenantCreator firstStart, UpSettings settings, List<HostPort> metadata) throws InterruptedException {
         StartupWaitLog wait = new StartupWaitLog("the metadata service at " + metadata, InstantSource.system());
         while (true) {
             try {
-                Optional<InitialTenantCreator.AccessKey> accessKey = firstStart.runUnlessDeleted(settings.region());
+                Optional<InitialTenantCreator.InitialAccessKey> accessKey =
+                        firstStart.runUnlessDeleted(settings.region());
                 wait.succeeded();
                 return accessKey;
             } catch (StatusRuntimeException e) {

@@ -22,7 +22,7 @@ record ReadyInstanceEnvFiles(
         UpSettings settings,
         Secrets secrets,
         DatabaseUrls databases,
-        Optional<InitialTenantCreator.AccessKey> accessKey) {
+        Optional<InitialTenantCreator.InitialAccessKey> accessKey) {
     /**
      * Writes the process id first and the environment last, so that a program that waits for either file finds the rest
      * as well.

@@ -53,7 +53,7 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
 
     private static String text(CatalogueVerificationResult verification) {
         StringBuilder text = new StringBuilder();
-        CatalogueVerificationResult.Blobs blobs = verification.blobs();
+        CatalogueVerificationResult.BlobCounts blobs = verification.blobs();
         text.append("%d blobs: %d fine, %d reduced, %d uncertain, %d lost%n"
                 .formatted(blobs.total(), blobs.fine(), blobs.reduced(), blobs.uncertain(), blobs.lost()));
         if (!blobs.damaged().isEmpty()) {

@@ -37,17 +37,17 @@ public final class BucketHistoryCommand implements Callable<Integer> {
     @Option(
             names = "--retention",
             paramLabel = "DURATION",
-            converter = Retention.Converter.class,
+            converter = HistoryRetention.Converter.class,
             description =
                     "How long deleted and overwritten objects are kept: for example 7d, off, or default. Older history is deleted for good.")
-    private @Nullable Retention retention;
+    private @Nullable HistoryRetention retention;
 
     /** @param duration empty for the retention of the installation */
-    private record Retention(Optional<Duration> duration) {
-        static final class Converter implements ITypeConverter<Retention> {
+    private record HistoryRetention(Optional<Duration> duration) {
+        static final class Converter implements ITypeConverter<HistoryRetention> {
             @Override
-            public Retention convert(String text) {
-                return new Retention(
+            public HistoryRetention convert(String text) {
+                return new HistoryRetention(
                         switch (text) {
                             case "default" -> Optional.empty();
                             case "off", "0" -> Optional.of(Duration.ZERO);

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  */
 record InstanceHealth(
         Map<String, String> services,
-        List<InstanceStatus.Task> tasks,
+        List<InstanceStatus.BackgroundTaskStatus> tasks,
         List<InstanceStatus.Memory> memory,
         List<String> warnings,
         String coder) {
@@ -51,7 +51,7 @@ record InstanceHealth(
 
     static InstanceHealth parse(String health, String metrics) {
         Map<String, String> services = new TreeMap<>();
-        List<InstanceStatus.Task> tasks = new ArrayList<>();
+        List<InstanceStatus.BackgroundTaskStatus> tasks = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         JsonObject components = member(Json.parseObject(health), "components");
         for (String component : components.keySet()) {
@@ -71,11 +71,11 @@ record InstanceHealth(
                 services, tasks, memory(metrics), warnings, coder.find() ? coder.group(1) : "unknown");
     }
 
-    private static List<InstanceStatus.Task> tasks(JsonObject services) {
+    private static List<InstanceStatus.BackgroundTaskStatus> tasks(JsonObject services) {
         return services.keySet().stream()
                 .flatMap(service -> member(services, service).asMap().entrySet().stream()
                         .filter(task -> !task.getKey().equals(WARNING))
-                        .map(task -> new InstanceStatus.Task(
+                        .map(task -> new InstanceStatus.BackgroundTaskStatus(
                                 service, task.getKey(), task.getValue().getAsString())))
                 .toList();
     }

@@ -26,7 +26,7 @@ record InstanceStatus(
         String region,
         String cluster,
         List<Service> services,
-        List<Task> tasks,
+        List<BackgroundTaskStatus> tasks,
         List<Memory> memory,
         List<NodeInfo> nodes,
         List<Drive> drives,
@@ -43,7 +43,7 @@ record InstanceStatus(
      *
      * @param state how often it runs, or why its last run failed
      */
-    record Task(String service, String name, String state) {}
+    record BackgroundTaskStatus(String service, String name, String state) {}
 
     /**
      * The memory that the process keeps for clients for one purpose.

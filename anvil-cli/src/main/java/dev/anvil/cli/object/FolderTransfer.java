@@ -80,7 +80,7 @@ final class FolderTransfer implements AutoCloseable {
         }
     }
 
-    private interface Change {
+    private interface PlannedChange {
         void apply() throws IOException, InterruptedException;
     }
 
@@ -243,7 +243,7 @@ final class FolderTransfer implements AutoCloseable {
         });
     }
 
-    private void submit(TransferItem item, long size, Change change) throws InterruptedException {
+    private void submit(TransferItem item, long size, PlannedChange change) throws InterruptedException {
         requireNoFatalFailure();
         backlog.acquire();
         progress.expect(size);

@@ -32,8 +32,8 @@ class InstanceHealthTest {
                 "metadata":{"outbox-relay":"every 1.0 s"}}}}}}""", "");
         assertThat(health.tasks())
                 .isEqualTo(List.of(
-                        new InstanceStatus.Task("gateway", "change-feed", "fails: refused by \"x\""),
-                        new InstanceStatus.Task("metadata", "outbox-relay", "every 1.0 s")));
+                        new InstanceStatus.BackgroundTaskStatus("gateway", "change-feed", "fails: refused by \"x\""),
+                        new InstanceStatus.BackgroundTaskStatus("metadata", "outbox-relay", "every 1.0 s")));
         assertThat(health.warnings())
                 .isEqualTo(List.of(
                         "the background task change-feed fails: refused by \"x\"",

@@ -43,7 +43,7 @@ class InstanceStatusTest {
                 "local",
                 "",
                 List.of(new InstanceStatus.Service("gateway", "127.0.0.1:50051", "ready")),
-                List.of(new InstanceStatus.Task("metadata", "upkeep", "every 60.0 s")),
+                List.of(new InstanceStatus.BackgroundTaskStatus("metadata", "upkeep", "every 60.0 s")),
                 List.of(new InstanceStatus.Memory("grpc-calls", "heap", 1 << 10, 9 << 20)),
                 List.of(),
                 List.of(new InstanceStatus.Drive(

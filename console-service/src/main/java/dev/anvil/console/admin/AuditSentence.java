@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  *
  * @param parts the words after the actor
  */
-public record AuditSentence(String actor, List<Part> parts, AuditEntryInfo entry) {
+public record AuditSentence(String actor, List<Fragment> parts, AuditEntryInfo entry) {
     private static final String UNKNOWN_RESULT = " (result unknown)";
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final Pattern IAM_IDENTIFIER =
@@ -116,7 +116,7 @@ public record AuditSentence(String actor, List<Part> parts, AuditEntryInfo entry
             "tags");
 
     /** @param name whether the text is the name of something, which pages emphasize */
-    public record Part(String text, boolean name) {}
+    public record Fragment(String text, boolean name) {}
 
     /** Returns the newest entries. */
     static List<AuditSentence> newest(SignedInGatewayClient client, ConsoleSession session, int limit) {
@@ -150,7 +150,7 @@ public record AuditSentence(String actor, List<Part> parts, AuditEntryInfo entry
 
     /** Returns the whole sentence. */
     public String text() {
-        return actor + " " + parts.stream().map(Part::text).collect(Collectors.joining());
+        return actor + " " + parts.stream().map(Fragment::text).collect(Collectors.joining());
     }
 
     private static String sentence(String action, String detail) {
@@ -171,16 +171,16 @@ public record AuditSentence(String actor, List<Part> parts, AuditEntryInfo entry
                 : "performed {action} on {subject}";
     }
 
-    private static List<Part> parts(String sentence, Map<String, String> values) {
-        List<Part> parts = new ArrayList<>();
+    private static List<Fragment> parts(String sentence, Map<String, String> values) {
+        List<Fragment> parts = new ArrayList<>();
         Matcher placeholder = PLACEHOLDER.matcher(sentence);
         int end = 0;
         while (placeholder.find()) {
-            parts.add(new Part(sentence.substring(end, placeholder.start()), false));
-            parts.add(new Part(values.getOrDefault(placeholder.group(1), ""), true));
+            parts.add(new Fragment(sentence.substring(end, placeholder.start()), false));
+            parts.add(new Fragment(values.getOrDefault(placeholder.group(1), ""), true));
             end = placeholder.end();
         }
-        parts.add(new Part(sentence.substring(end), false));
+        parts.add(new Fragment(sentence.substring(end), false));
         return parts;
     }
 

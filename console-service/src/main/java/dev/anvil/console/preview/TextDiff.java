@@ -18,7 +18,7 @@ public final class TextDiff {
     private static final int CONTEXT = 3;
 
     /** What happens to a line. The names in lower case are parts of CSS classes. */
-    public enum Change {
+    public enum LineChange {
         SAME,
         REMOVED,
         ADDED,
@@ -28,9 +28,9 @@ public final class TextDiff {
     /**
      * A line of the comparison.
      *
-     * @param text the line; for {@link Change#SKIPPED} the number of unchanged lines that are left out
+     * @param text the line; for {@link LineChange#SKIPPED} the number of unchanged lines that are left out
      */
-    public record Line(Change change, String text) {}
+    public record Line(LineChange change, String text) {}
 
     private final List<String> before;
     private final List<String> after;
@@ -89,13 +89,14 @@ public final class TextDiff {
             int previous = added ? x - y + 1 : x - y - 1;
             int fromX = furthest[at(previous)];
             while (x > fromX && y > fromX - previous) {
-                lines.add(new Line(Change.SAME, before.get(--x)));
+                lines.add(new Line(LineChange.SAME, before.get(--x)));
                 y--;
             }
-            lines.add(added ? new Line(Change.ADDED, after.get(--y)) : new Line(Change.REMOVED, before.get(--x)));
+            lines.add(
+                    added ? new Line(LineChange.ADDED, after.get(--y)) : new Line(LineChange.REMOVED, before.get(--x)));
         }
         while (x > 0) {
-            lines.add(new Line(Change.SAME, before.get(--x)));
+            lines.add(new Line(LineChange.SAME, before.get(--x)));
         }
         return lines.reversed();
     }
@@ -104,11 +105,11 @@ public final class TextDiff {
         List<Line> shown = new ArrayList<>();
         for (int start = 0, end; start < lines.size(); start = end) {
             end = start + 1;
-            if (lines.get(start).change() != Change.SAME) {
+            if (lines.get(start).change() != LineChange.SAME) {
                 shown.add(lines.get(start));
                 continue;
             }
-            while (end < lines.size() && lines.get(end).change() == Change.SAME) {
+            while (end < lines.size() && lines.get(end).change() == LineChange.SAME) {
                 end++;
             }
             int head = start == 0 ? 0 : CONTEXT;
@@ -118,7 +119,7 @@ public final class TextDiff {
                 shown.addAll(lines.subList(start, end));
             } else {
                 shown.addAll(lines.subList(start, start + head));
-                shown.add(new Line(Change.SKIPPED, Integer.toString(skipped)));
+                shown.add(new Line(LineChange.SKIPPED, Integer.toString(skipped)));
                 shown.addAll(lines.subList(end - tail, end));
             }
         }

@@ -48,8 +48,8 @@ class TextDiffTest {
                     Stream.concat(Stream.of("new"), letters(random).stream()).toList();
             List<TextDiff.Line> lines = TextDiff.of(String.join("\n", before), String.join("\n", after))
                     .orElseThrow();
-            assertThat(without(TextDiff.Change.ADDED, lines)).isEqualTo(before);
-            assertThat(without(TextDiff.Change.REMOVED, lines)).isEqualTo(after);
+            assertThat(without(TextDiff.LineChange.ADDED, lines)).isEqualTo(before);
+            assertThat(without(TextDiff.LineChange.REMOVED, lines)).isEqualTo(after);
         }
     }
 
@@ -59,7 +59,7 @@ class TextDiffTest {
                 .toList();
     }
 
-    private static List<String> without(TextDiff.Change change, List<TextDiff.Line> lines) {
+    private static List<String> without(TextDiff.LineChange change, List<TextDiff.Line> lines) {
         return lines.stream()
                 .filter(line -> line.change() != change)
                 .map(TextDiff.Line::text)

@@ -10,7 +10,7 @@ public record NewObjectDataKey(DataKey key, Encryption encryption) {
         return switch (encryption) {
             case Encryption.ServiceKey _ -> md5;
             case Encryption.NamedKey _ -> md5;
-            case Encryption.CustomerKey _ -> key.etagFor(md5);
+            case Encryption.CustomerKeyCheck _ -> key.etagFor(md5);
         };
     }
 }

@@ -80,7 +80,7 @@ public final class ObjectDataKeyFactory {
             case null -> null;
             case Encryption.ServiceKey serviceKey -> unwrap(serviceKey);
             case Encryption.NamedKey namedKey -> unwrap(namedKey);
-            case Encryption.CustomerKey _ -> null;
+            case Encryption.CustomerKeyCheck _ -> null;
         };
     }
 
@@ -89,11 +89,11 @@ public final class ObjectDataKeyFactory {
         byte[] salt = random(SALT_BYTES);
         return new NewObjectDataKey(
                 new DataKey(customerKey),
-                new Encryption.CustomerKey(
+                new Encryption.CustomerKeyCheck(
                         base64(salt), base64(Hashes.hmacSha256(customerKey, "anvil key check", salt))));
     }
 
-    public boolean matches(Encryption.CustomerKey encryption, byte[] customerKey) {
+    public boolean matches(Encryption.CustomerKeyCheck encryption, byte[] customerKey) {
         byte[] check = Hashes.hmacSha256(
                 customerKey, "anvil key check", Base64.getDecoder().decode(encryption.salt()));
         return MessageDigest.isEqual(check, Base64.getDecoder().decode(encryption.check()));

@@ -101,7 +101,7 @@ final class AuthorizingHistoryApi {
     private static final RequiredPermission SET_ACL = RequiredPermission.of(OBJECT_WRITE, "s3:PutObjectAcl");
 
     /** A method, and the function that authorizes and forwards its calls. */
-    record Method<Q extends Message, A extends Message>(
+    record HistoryMethod<Q extends Message, A extends Message>(
             MethodDescriptor<Q, A> descriptor, BiFunction<ApiCaller, Q, A> function) {
         Q emptyRequest() {
             return Objects.requireNonNull(
@@ -120,7 +120,7 @@ final class AuthorizingHistoryApi {
         }
     }
 
-    private final Map<String, Method<?, ?>> methods = new LinkedHashMap<>();
+    private final Map<String, HistoryMethod<?, ?>> methods = new LinkedHashMap<>();
     private final HistoryServiceBlockingStub metadata;
     private final AuthorizingBucketLookup buckets;
     private final Authorizer authorizer;
@@ -162,14 +162,14 @@ final class AuthorizingHistoryApi {
 
     private <Q extends Message, A extends Message> void add(
             MethodDescriptor<Q, A> descriptor, BiFunction<ApiCaller, Q, A> function) {
-        methods.put(descriptor.getBareMethodName(), new Method<>(descriptor, function));
+        methods.put(descriptor.getBareMethodName(), new HistoryMethod<>(descriptor, function));
     }
 
-    Collection<Method<?, ?>> all() {
+    Collection<HistoryMethod<?, ?>> all() {
         return List.copyOf(methods.values());
     }
 
-    Optional<Method<?, ?>> find(String name) {
+    Optional<HistoryMethod<?, ?>> find(String name) {
         return Optional.ofNullable(methods.get(name));
     }
 

@@ -51,7 +51,7 @@ final class BucketDefaultsForNewObjects {
                 Optional.of(new NewObjectDataKey(keys.unwrap(encryption), encryption));
             case Encryption.NamedKey encryption ->
                 Optional.of(new NewObjectDataKey(keys.unwrap(encryption), encryption));
-            case Encryption.CustomerKey _ ->
+            case Encryption.CustomerKeyCheck _ ->
                 throw new ServiceFailure(
                         ServiceFailure.Kind.INVALID,
                         "INVALID_REQUEST",

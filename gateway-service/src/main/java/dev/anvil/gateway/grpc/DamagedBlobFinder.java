@@ -50,7 +50,7 @@ final class DamagedBlobFinder {
                 .build());
         VerifyBlobsResponse.Builder response =
                 VerifyBlobsResponse.newBuilder().setBlobs(page.getBlobsCount()).setMore(page.getMore());
-        ShardCheck check = checkShards(page.getBlobsList(), response);
+        ShardCheckResult check = checkShards(page.getBlobsList(), response);
         for (BlobPlacement blob : page.getBlobsList()) {
             response.setNext(blob.getBlobId());
             if (blob.getShardsList().stream().anyMatch(check::mayBeMissing)) {
@@ -64,7 +64,7 @@ final class DamagedBlobFinder {
      * @param missing shards that the drives lack or report as corrupt
      * @param unknown shards on drives that did not respond
      */
-    private record ShardCheck(Set<ByteString> missing, Set<ByteString> unknown) {
+    private record ShardCheckResult(Set<ByteString> missing, Set<ByteString> unknown) {
         boolean mayBeMissing(ShardPlacement shard) {
             return isMissing(shard) || unknown.contains(shard.getShardId());
         }
@@ -74,7 +74,7 @@ final class DamagedBlobFinder {
         }
     }
 
-    private ShardCheck checkShards(List<BlobPlacement> blobs, VerifyBlobsResponse.Builder response) {
+    private ShardCheckResult checkShards(List<BlobPlacement> blobs, VerifyBlobsResponse.Builder response) {
         Map<String, List<ByteString>> byDrive = new HashMap<>();
         for (BlobPlacement blob : blobs) {
             for (ShardPlacement shard : blob.getShardsList()) {
@@ -84,7 +84,7 @@ final class DamagedBlobFinder {
                 }
             }
         }
-        ShardCheck check = new ShardCheck(new HashSet<>(), new HashSet<>());
+        ShardCheckResult check = new ShardCheckResult(new HashSet<>(), new HashSet<>());
         byDrive.forEach((id, shards) -> {
             DriveId drive = DriveId.parse(id);
             try {
@@ -118,7 +118,7 @@ final class DamagedBlobFinder {
 
     /** Looks the blob up again, because it may have been deleted or repaired during the comparison. */
     private static Optional<DamagedBlob> describeDamage(
-            BlobPlacement listed, ShardCheck check, BlobCatalogueBlockingStub catalogue) {
+            BlobPlacement listed, ShardCheckResult check, BlobCatalogueBlockingStub catalogue) {
         BlobStatus current = catalogue
                 .lookUpBlobs(LookUpBlobsRequest.newBuilder()
                         .addBlobIds(listed.getBlobId())

@@ -61,7 +61,7 @@ final class GrpcGetObjectHandler {
 
     private @Nullable DataKey key(ObjectVersion version) {
         Encryption encryption = version.attributes().protection().encryption();
-        if (encryption instanceof Encryption.CustomerKey) {
+        if (encryption instanceof Encryption.CustomerKeyCheck) {
             throw new ServiceFailure(
                     ServiceFailure.Kind.INVALID,
                     "INVALID_REQUEST",

@@ -25,7 +25,7 @@ final class HistoryGrpcService implements BindableService, HistoryServiceGrpc.As
     }
 
     private static <Q extends Message, A extends Message> void add(
-            ServerServiceDefinition.Builder service, AuthorizingHistoryApi.Method<Q, A> method) {
+            ServerServiceDefinition.Builder service, AuthorizingHistoryApi.HistoryMethod<Q, A> method) {
         service.addMethod(
                 method.descriptor(),
                 ServerCalls.asyncUnaryCall((request, observer) ->

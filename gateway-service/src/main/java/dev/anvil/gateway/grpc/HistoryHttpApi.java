@@ -58,7 +58,7 @@ final class HistoryHttpApi implements S3OperationProvider {
                     "This API needs AWS4-HMAC-SHA256 in the header Authorization, which can cover the method and the body.");
         }
         String name = context.parameter("anvil-history").orElse("");
-        AuthorizingHistoryApi.Method<?, ?> method =
+        AuthorizingHistoryApi.HistoryMethod<?, ?> method =
                 methods.find(name).orElseThrow(() -> invalid("The history API has no method '" + name + "'."));
         if (ON_ACCOUNT.contains(name) != (bucket == null)) {
             throw invalid(name + " must be sent to the path " + (bucket == null ? "of a bucket." : "/."));
@@ -76,7 +76,8 @@ final class HistoryHttpApi implements S3OperationProvider {
         }
     }
 
-    private static Message parse(AuthorizingHistoryApi.Method<?, ?> method, byte[] body, @Nullable BucketName bucket) {
+    private static Message parse(
+            AuthorizingHistoryApi.HistoryMethod<?, ?> method, byte[] body, @Nullable BucketName bucket) {
         Message.Builder request = method.emptyRequest().toBuilder();
         String json = new String(body, StandardCharsets.UTF_8);
         try {

@@ -26,14 +26,14 @@ final class PolicyOperations {
     /** The users and groups that a policy is attached to. */
     record PolicyMapping(String policy, List<String> users, List<String> groups) {}
 
-    record GroupMapping(String group, List<String> policies) {}
+    record GroupPolicies(String group, List<String> policies) {}
 
-    record UserMapping(String user, List<String> policies, List<GroupMapping> memberOfMappings) {}
+    record UserMapping(String user, List<String> policies, List<GroupPolicies> memberOfMappings) {}
 
     record Mappings(
             Instant timestamp,
             List<UserMapping> userMappings,
-            List<GroupMapping> groupMappings,
+            List<GroupPolicies> groupMappings,
             List<PolicyMapping> policyMappings) {}
 
     record Attachment(
@@ -231,8 +231,8 @@ final class PolicyOperations {
                         .toList());
     }
 
-    private static GroupMapping groupMapping(MinioAdminCallContext call, String group) {
-        return new GroupMapping(group, attached(call, "Group", group));
+    private static GroupPolicies groupMapping(MinioAdminCallContext call, String group) {
+        return new GroupPolicies(group, attached(call, "Group", group));
     }
 
     /** Returns all policies that are attached to users or groups. */

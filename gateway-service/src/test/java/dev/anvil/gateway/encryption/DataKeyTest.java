@@ -164,7 +164,7 @@ final class DataKeyTest {
     void verifiesTheCustomerKeyAndHidesTheMd5() {
         byte[] customerKey = bytes(32);
         NewObjectDataKey newKey = dataKeys.create(customerKey);
-        Encryption.CustomerKey encryption = (Encryption.CustomerKey) newKey.encryption();
+        Encryption.CustomerKeyCheck encryption = (Encryption.CustomerKeyCheck) newKey.encryption();
         assertThat(dataKeys.matches(encryption, customerKey)).isTrue();
         assertThat(dataKeys.matches(encryption, bytes(32))).isFalse();
         ETag md5 = new ETag("900150983cd24fb0d6963f7d28e17f72");

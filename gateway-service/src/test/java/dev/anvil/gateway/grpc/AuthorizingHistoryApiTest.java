@@ -102,7 +102,7 @@ class AuthorizingHistoryApiTest {
     void onlyTheOwnerWithPermissionsCanCallAnyMethod() {
         assertThat(methods.all())
                 .hasSameSizeAs(HistoryServiceGrpc.getServiceDescriptor().getMethods());
-        for (AuthorizingHistoryApi.Method<?, ?> method : methods.all()) {
+        for (AuthorizingHistoryApi.HistoryMethod<?, ?> method : methods.all()) {
             String name = Objects.requireNonNull(method.descriptor().getBareMethodName());
             String request = switch (name) {
                 case "ListDeletedBuckets" -> "";
@@ -465,7 +465,7 @@ class AuthorizingHistoryApiTest {
         return call(caller, methods.find(method).orElseThrow(), request);
     }
 
-    private static Message call(ApiCaller caller, AuthorizingHistoryApi.Method<?, ?> method, String request) {
+    private static Message call(ApiCaller caller, AuthorizingHistoryApi.HistoryMethod<?, ?> method, String request) {
         Message.Builder builder = method.emptyRequest().toBuilder();
         try {
             TextFormat.merge(request, builder);

@@ -14,7 +14,9 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes new blobs to drives, stripe by stripe. {@link InProgressBlobWrite} encodes and sends the stripes. Thread-safe. */
+/**
+ * Writes new blobs to drives, stripe by stripe. {@link InProgressBlobWrite} encodes and sends the stripes. Thread-safe.
+ */
 public final class BlobWriter {
     private static final Logger LOG = LoggerFactory.getLogger(BlobWriter.class);
 

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The result of comparing the catalogue with the drives. Long lists are truncated; the numbers include everything. */
 public record CatalogueVerificationResult(
-        boolean fine, boolean catalogueWentBack, Blobs blobs, List<DriveFindings> drives, List<Silent> silent) {
+        boolean fine, boolean catalogueWentBack, BlobCounts blobs, List<DriveFindings> drives, List<Silent> silent) {
 
     public CatalogueVerificationResult {
         drives = List.copyOf(drives);
@@ -18,8 +18,8 @@ public record CatalogueVerificationResult(
      * @param uncertain readable only if unreachable drives return
      * @param lost not readable
      */
-    public record Blobs(long total, long fine, long reduced, long uncertain, long lost, List<Damaged> damaged) {
-        public Blobs {
+    public record BlobCounts(long total, long fine, long reduced, long uncertain, long lost, List<Damaged> damaged) {
+        public BlobCounts {
             damaged = List.copyOf(damaged);
         }
     }

@@ -67,7 +67,7 @@ final class CatalogueVerifier {
         return new CatalogueVerificationResult(
                 reduced + uncertain + lost + corrupt + orphaned == 0 && silent.isEmpty() && !catalogueWentBack,
                 catalogueWentBack,
-                new CatalogueVerificationResult.Blobs(
+                new CatalogueVerificationResult.BlobCounts(
                         blobs,
                         blobs - reduced - uncertain - lost,
                         reduced,

@@ -83,12 +83,12 @@ public final class RebalancePlanner {
     }
 
     /** How many zones, nodes and disks a blob can lose. */
-    private record Tolerance(int zones, int nodes, int disks) {
-        boolean isAtLeast(Tolerance other) {
+    private record ToleratedFailures(int zones, int nodes, int disks) {
+        boolean isAtLeast(ToleratedFailures other) {
             return zones >= other.zones && nodes >= other.nodes && disks >= other.disks;
         }
 
-        boolean exceedsInAnyRespect(Tolerance other) {
+        boolean exceedsInAnyRespect(ToleratedFailures other) {
             return !other.isAtLeast(this);
         }
     }
@@ -99,7 +99,7 @@ public final class RebalancePlanner {
     private final int smallBytes;
     private final int domainCount;
     private final int writableDrives;
-    private final Map<RedundancyScheme, Tolerance> reachable = new HashMap<>();
+    private final Map<RedundancyScheme, ToleratedFailures> reachable = new HashMap<>();
     private final Map<Integer, List<Drive>> emptiestByDomain = new HashMap<>();
     private List<Drive> emptiest = List.of();
     private int movesUntilSorting;
@@ -150,16 +150,16 @@ public final class RebalancePlanner {
         if (holders.isEmpty() || writableDrives == 0) {
             return Optional.empty();
         }
-        Tolerance tolerance = tolerance(holders, blob.scheme());
+        ToleratedFailures tolerance = tolerance(holders, blob.scheme());
         return widen(blob, tolerance).or(() -> spread(blob, holders, tolerance));
     }
 
-    private Optional<ShardRelocationPlan> widen(BlobLayout blob, Tolerance before) {
+    private Optional<ShardRelocationPlan> widen(BlobLayout blob, ToleratedFailures before) {
         RedundancyScheme old = blob.scheme();
         RedundancyScheme widest = RedundancyScheme.forDrives(writableDrives);
         RedundancyScheme scheme = old.isCopies() && blob.length() <= smallBytes ? widest.asCopies() : widest;
         boolean savesSpace = scheme.shards() * old.data() < old.shards() * scheme.data();
-        Predicate<Tolerance> isGain =
+        Predicate<ToleratedFailures> isGain =
                 after -> after.isAtLeast(before) && (savesSpace || after.exceedsInAnyRespect(before));
         if (scheme.shards() <= old.shards() || scheme.parity() < old.parity() || !isGain.test(reachable(scheme))) {
             return Optional.empty();
@@ -177,14 +177,14 @@ public final class RebalancePlanner {
         return Optional.of(new ShardRelocationPlan(scheme, targets));
     }
 
-    private Optional<ShardRelocationPlan> spread(BlobLayout blob, List<Drive> holders, Tolerance before) {
+    private Optional<ShardRelocationPlan> spread(BlobLayout blob, List<Drive> holders, ToleratedFailures before) {
         RedundancyScheme scheme = blob.scheme();
         if (!reachable(scheme).exceedsInAnyRespect(before)) {
             return Optional.empty();
         }
         long bytes = scheme.shardBytes(blob.length());
         List<Drive> chosen = choose(scheme.shards(), holders, drive -> drive.hasRoomFor(bytes));
-        Tolerance after = tolerance(chosen, scheme);
+        ToleratedFailures after = tolerance(chosen, scheme);
         if (!after.isAtLeast(before) || !after.exceedsInAnyRespect(before)) {
             return Optional.empty();
         }
@@ -211,7 +211,7 @@ public final class RebalancePlanner {
             return Optional.empty();
         }
         sortIfDue();
-        Tolerance before = tolerance(holders, blob.scheme());
+        ToleratedFailures before = tolerance(holders, blob.scheme());
         List<Drive> planned = new ArrayList<>(holders);
         Map<Integer, DriveId> targets = new HashMap<>();
         for (Drive source : holders.stream().sorted(EMPTIEST_FIRST.reversed()).toList()) {
@@ -287,10 +287,10 @@ public final class RebalancePlanner {
     }
 
     /** The tolerance of a well distributed blob. Blobs that have it need no search through all drives. */
-    private Tolerance reachable(RedundancyScheme scheme) {
+    private ToleratedFailures reachable(RedundancyScheme scheme) {
         return reachable.computeIfAbsent(scheme, _ -> {
             List<Drive> chosen = choose(scheme.shards(), List.of(), _ -> true);
-            return chosen.size() < scheme.shards() ? new Tolerance(0, 0, 0) : tolerance(chosen, scheme);
+            return chosen.size() < scheme.shards() ? new ToleratedFailures(0, 0, 0) : tolerance(chosen, scheme);
         });
     }
 
@@ -321,8 +321,8 @@ public final class RebalancePlanner {
         return chosen;
     }
 
-    private static Tolerance tolerance(List<Drive> holders, RedundancyScheme scheme) {
-        return new Tolerance(
+    private static ToleratedFailures tolerance(List<Drive> holders, RedundancyScheme scheme) {
+        return new ToleratedFailures(
                 toleratedFailures(holders, ZONE, scheme.parity()),
                 toleratedFailures(holders, NODE, scheme.parity()),
                 toleratedFailures(holders, DISK, scheme.parity()));

@@ -120,7 +120,7 @@ public final class VersionCopier {
     private void copyObject(
             UnreplicatedVersion unreplicated, ObjectVersion version, ReplicationSourceAndTarget bucket, S3Client store)
             throws IOException {
-        if (version.attributes().protection().encryption() instanceof Encryption.CustomerKey) {
+        if (version.attributes().protection().encryption() instanceof Encryption.CustomerKeyCheck) {
             LOG.info(
                     "Not replicated, because only the client has the key (SSE-C): {}",
                     ReplicationSourceAndTarget.describe(bucket.name(), unreplicated));

@@ -118,7 +118,7 @@ class VersionCopierTest {
         copy(true, false);
         stored = version(
                 ObjectAttributes.NONE.with(
-                        ObjectLockAndEncryption.NONE.with(new Encryption.CustomerKey("salt", "check"))),
+                        ObjectLockAndEncryption.NONE.with(new Encryption.CustomerKeyCheck("salt", "check"))),
                 true,
                 0,
                 NOW);

@@ -36,7 +36,7 @@ final class NodeStateChangeLogger {
 
     private record Node(String address, NodeState state) {}
 
-    private record Change(
+    private record StateTransition(
             @Nullable NodeState before, @Nullable NodeState now) {}
 
     private final Duration suspectAfter;
@@ -50,13 +50,14 @@ final class NodeStateChangeLogger {
 
     void logChanges(MembershipView view) {
         Map<String, Node> current = nodes(view);
-        Map<Change, List<String>> changes = new LinkedHashMap<>();
+        Map<StateTransition, List<String>> changes = new LinkedHashMap<>();
         TreeSet<String> names = new TreeSet<>(known.keySet());
         names.addAll(current.keySet());
         for (String name : names) {
             Node before = known.get(name);
             Node now = current.get(name);
-            Change change = new Change(before == null ? null : before.state(), now == null ? null : now.state());
+            StateTransition change =
+                    new StateTransition(before == null ? null : before.state(), now == null ? null : now.state());
             if (change.before() != change.now()) {
                 Node latest = now == null ? Objects.requireNonNull(before) : now;
                 changes.computeIfAbsent(change, _ -> new ArrayList<>()).add(latest.address() + " (" + name + ")");
@@ -99,14 +100,14 @@ final class NodeStateChangeLogger {
         return state == null ? "unknown" : state.name().toLowerCase(Locale.ROOT);
     }
 
-    private static Level level(Change change) {
+    private static Level level(StateTransition change) {
         boolean isWarning = change.now() == NodeState.SUSPECT
                 || change.now() == NodeState.LOST
                 || (change.now() == NodeState.DOWN && change.before() == NodeState.SUSPECT);
         return isWarning ? Level.WARN : Level.INFO;
     }
 
-    private String reason(Change change) {
+    private String reason(StateTransition change) {
         return switch (change.now()) {
             case null ->
                 change.before() == NodeState.DOWN || change.before() == NodeState.SUSPECT

@@ -9,7 +9,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A thread-safe {@link NodeRosterStateMachine} with a way to wait for the next view. A watcher waits for a view that is newer than its
+ * A thread-safe {@link NodeRosterStateMachine} with a way to wait for the next view. A watcher waits for a view that is
+ * newer than its
  * last one, so a slow watcher skips views and delays no others.
  */
 public final class ThreadSafeNodeRoster {

@@ -1,6 +1,8 @@
 /**
- * The view: the nodes of the cluster, their drives and their states. {@link NodeRosterStateMachine} is the state machine: it receives
- * events and the time, does no I/O and reads no clock, so that a run can be replayed. {@link ThreadSafeNodeRoster} makes it
+ * The view: the nodes of the cluster, their drives and their states. {@link NodeRosterStateMachine} is the state
+ * machine: it receives
+ * events and the time, does no I/O and reads no clock, so that a run can be replayed. {@link ThreadSafeNodeRoster}
+ * makes it
  * thread-safe and notifies watchers of new views. {@link MembershipView} is immutable, and its version only increases,
  * even over restarts.
  *

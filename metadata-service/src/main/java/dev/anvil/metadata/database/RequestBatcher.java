@@ -28,7 +28,7 @@ public final class RequestBatcher<Q, R> {
 
     private static final Duration STALLED_AFTER = Duration.ofMillis(500);
 
-    private enum Role {
+    private enum CallerDuty {
         LEADER,
         FOLLOWER,
         ALONE
@@ -89,20 +89,20 @@ public final class RequestBatcher<Q, R> {
         }
     }
 
-    private Role assignRole(BatchedRequest<Q, R> request) {
+    private CallerDuty assignRole(BatchedRequest<Q, R> request) {
         lock.lock();
         try {
             long now = nanoClock.getAsLong();
             if (running < maxStatements) {
                 running++;
                 lastCompletion = now;
-                return Role.LEADER;
+                return CallerDuty.LEADER;
             }
             if (now - lastCompletion > STALLED_AFTER.toNanos()) {
-                return Role.ALONE;
+                return CallerDuty.ALONE;
             }
             waiting.add(request);
-            return Role.FOLLOWER;
+            return CallerDuty.FOLLOWER;
         } finally {
             lock.unlock();
         }

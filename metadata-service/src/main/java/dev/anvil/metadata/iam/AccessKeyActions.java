@@ -69,7 +69,7 @@ final class AccessKeyActions implements IamActionFamily {
         call.audited().put("AccessKeyId", id.value());
         changes.identityChanged(user.identityId());
         result.element("AccessKey", key -> {
-            write(key, user, new AccessKey(id.value(), true, created));
+            write(key, user, new AccessKeyRow(id.value(), true, created));
             key.text("SecretAccessKey", secret.value());
         });
     }
@@ -81,9 +81,9 @@ final class AccessKeyActions implements IamActionFamily {
                 .single();
     }
 
-    private record AccessKey(String id, boolean enabled, Instant created) {}
+    private record AccessKeyRow(String id, boolean enabled, Instant created) {}
 
-    private static void write(IamXmlWriter result, Identity user, AccessKey key) {
+    private static void write(IamXmlWriter result, Identity user, AccessKeyRow key) {
         if (!user.isRoot()) {
             result.text("UserName", user.name());
         }
@@ -102,9 +102,9 @@ final class AccessKeyActions implements IamActionFamily {
                                 select access_key_id as id, enabled, created from access_key
                                 where user_id = ? and access_key_id > ? order by access_key_id limit ?""")
                         .params(user.identityId(), page.after(), page.rows())
-                        .query(AccessKey.class)
+                        .query(AccessKeyRow.class)
                         .list(),
-                AccessKey::id,
+                AccessKeyRow::id,
                 (item, key) -> write(item, user, key));
     }
 

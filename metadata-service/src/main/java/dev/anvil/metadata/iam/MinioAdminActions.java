@@ -131,7 +131,7 @@ final class MinioAdminActions implements IamActionFamily {
         }
     }
 
-    private record AccessKey(
+    private record MinioAccessKeyRow(
             String name,
             String id,
             boolean enabled,
@@ -161,13 +161,13 @@ final class MinioAdminActions implements IamActionFamily {
                         .param("user", call.optional("UserName").orElse(""))
                         .param("key", id)
                         .param("limit", page.rows())
-                        .query(AccessKey.class)
+                        .query(MinioAccessKeyRow.class)
                         .list(),
-                AccessKey::id,
+                MinioAccessKeyRow::id,
                 (item, key) -> write(item, key, !id.isEmpty()));
     }
 
-    private static void write(IamXmlWriter item, AccessKey key, boolean withPolicy) {
+    private static void write(IamXmlWriter item, MinioAccessKeyRow key, boolean withPolicy) {
         item.text("UserName", key.name())
                 .text("AccessKeyId", key.id())
                 .text("Status", key.enabled() ? "Active" : "Inactive")

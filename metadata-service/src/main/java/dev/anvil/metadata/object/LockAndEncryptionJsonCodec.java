@@ -20,7 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Converts {@link ObjectLockAndEncryption} to and from JSON with the column names of the version table. Names may be added
+ * Converts {@link ObjectLockAndEncryption} to and from JSON with the column names of the version table. Names may be
+ * added
  * but never changed, because stored data contains them.
  */
 public final class LockAndEncryptionJsonCodec {
@@ -156,7 +157,7 @@ public final class LockAndEncryptionJsonCodec {
                         .put("context", namedKey.context().json())
                         .put("bucketKey", namedKey.bucketKey())
                         .put("key", namedKey.wrappedKey());
-            case Encryption.CustomerKey customerKey ->
+            case Encryption.CustomerKeyCheck customerKey ->
                 node.put("by", BY_CUSTOMER).put("salt", customerKey.salt()).put("check", customerKey.check());
         };
     }
@@ -171,7 +172,7 @@ public final class LockAndEncryptionJsonCodec {
                         new EncryptionContext(text(node, "context")),
                         node.path("bucketKey").asBoolean(),
                         text(node, "key"));
-            case BY_CUSTOMER -> new Encryption.CustomerKey(text(node, "salt"), text(node, "check"));
+            case BY_CUSTOMER -> new Encryption.CustomerKeyCheck(text(node, "salt"), text(node, "check"));
             // Treating an unknown type of encryption as none would return encrypted data to clients.
             default -> throw new IllegalStateException("unknown type of encryption in the database: '" + by + "'");
         };

@@ -146,7 +146,7 @@ final class ObjectRetentionAndHoldsIT {
     @Test
     void uploadPassesItsLockToTheVersion() {
         ObjectLockAndEncryption guards = new ObjectLockAndEncryption(
-                new Retention(RetentionMode.GOVERNANCE, later), null, new Encryption.CustomerKey("salt", "check"));
+                new Retention(RetentionMode.GOVERNANCE, later), null, new Encryption.CustomerKeyCheck("salt", "check"));
         Upload upload = CATALOGUE.uploads.create(
                 new NewUpload(bucket, KEY, ObjectAttributes.NONE.with(guards), null, false, null, null));
         assertThat(CATALOGUE

@@ -85,7 +85,7 @@ class CatalogueClientIT {
                                 "STANDARD_IA"),
                         Map.of("colour", "grün"),
                         List.of(new Tag("k", "")))
-                .with(new ObjectLockAndEncryption(retention, false, new Encryption.CustomerKey("salt", "check")))
+                .with(new ObjectLockAndEncryption(retention, false, new Encryption.CustomerKeyCheck("salt", "check")))
                 .withAcl("{}");
         UncommittedContent content = content(100);
         CommittedVersion committed = objects.commit(new ObjectCommit(

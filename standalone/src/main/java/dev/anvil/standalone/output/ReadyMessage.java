@@ -11,7 +11,7 @@ import java.util.Optional;
 /** The message when everything runs: endpoints, credentials, and commands to try. */
 public record ReadyMessage(
         UpSettings settings,
-        Optional<InitialTenantCreator.AccessKey> accessKey,
+        Optional<InitialTenantCreator.InitialAccessKey> accessKey,
         boolean showSecret,
         Optional<String> console,
         Optional<FailureTolerance> redundancy) {
@@ -44,7 +44,7 @@ public record ReadyMessage(
             out.flush();
             return;
         }
-        InitialTenantCreator.AccessKey key = accessKey.get();
+        InitialTenantCreator.InitialAccessKey key = accessKey.get();
         String anvil = InvokedCommandName.asTyped();
         String data = settings.folder().toString();
         out.printf(

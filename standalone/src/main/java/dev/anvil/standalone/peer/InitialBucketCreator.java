@@ -11,7 +11,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.List;
 
 /** Creates the buckets that the settings name. Existing buckets keep their permissions. */
-public record InitialBucketCreator(HostPort gateway, InitialTenantCreator.AccessKey accessKey) {
+public record InitialBucketCreator(HostPort gateway, InitialTenantCreator.InitialAccessKey accessKey) {
     private static final String REGION_OF_THE_GATEWAY = "";
 
     public void create(List<InitialBucket> buckets) {

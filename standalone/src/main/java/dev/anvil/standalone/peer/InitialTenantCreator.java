@@ -49,7 +49,7 @@ public final class InitialTenantCreator {
      *
      * @param isNew whether this start has generated them
      */
-    public record AccessKey(String id, String secret, boolean isNew) {
+    public record InitialAccessKey(String id, String secret, boolean isNew) {
         @Override
         public String toString() {
             return "AccessKey[" + id + "]";
@@ -57,7 +57,7 @@ public final class InitialTenantCreator {
     }
 
     /** Creates what is missing and returns the access key of the app. */
-    public AccessKey run(RegionName region) {
+    public InitialAccessKey run(RegionName region) {
         createRegionAndTenant(region);
         return findOrCreateAccessKey();
     }
@@ -66,7 +66,7 @@ public final class InitialTenantCreator {
      * Does the same, but returns empty if the app was deleted. It is not created again, because that would give back
      * permissions that an administrator has taken away.
      */
-    public Optional<AccessKey> runUnlessDeleted(RegionName region) {
+    public Optional<InitialAccessKey> runUnlessDeleted(RegionName region) {
         createRegionAndTenant(region);
         return findAccessKey().or(() -> superAdminExists() ? findAccessKey() : Optional.of(findOrCreateAccessKey()));
     }
@@ -84,7 +84,7 @@ public final class InitialTenantCreator {
         }
     }
 
-    private AccessKey findOrCreateAccessKey() {
+    private InitialAccessKey findOrCreateAccessKey() {
         return findAccessKey()
                 .or(this::createAccessKey)
                 .or(this::findAccessKey)
@@ -116,7 +116,7 @@ public final class InitialTenantCreator {
                 .anyMatch(existing -> existing.getName().equals(TENANT));
     }
 
-    private Optional<AccessKey> findAccessKey() {
+    private Optional<InitialAccessKey> findAccessKey() {
         Optional<App> app = apps
                 .listApps(ListAppsRequest.newBuilder()
                         .setTenant(TENANT)
@@ -126,7 +126,7 @@ public final class InitialTenantCreator {
                 .stream()
                 .filter(existing -> existing.getName().equals(APP))
                 .findFirst();
-        return app.map(found -> new AccessKey(
+        return app.map(found -> new InitialAccessKey(
                 found.getClientId(),
                 apps.lookUpCredential(LookUpCredentialRequest.newBuilder()
                                 .setClientId(found.getClientId())
@@ -135,14 +135,14 @@ public final class InitialTenantCreator {
                 false));
     }
 
-    private Optional<AccessKey> createAccessKey() {
+    private Optional<InitialAccessKey> createAccessKey() {
         return createIfMissing(() -> apps.createApp(CreateAppRequest.newBuilder()
                         .setTenant(TENANT)
                         .setName(APP)
                         .setAdminRole(AdminRole.ADMIN_ROLE_SUPER_ADMIN)
                         .addPolicies(Policy.newBuilder().setAction("*").setResource("*"))
                         .build()))
-                .map(created -> new AccessKey(created.getApp().getClientId(), created.getClientSecret(), true));
+                .map(created -> new InitialAccessKey(created.getApp().getClientId(), created.getClientSecret(), true));
     }
 
     /** Returns empty if another node has created it at the same time. */

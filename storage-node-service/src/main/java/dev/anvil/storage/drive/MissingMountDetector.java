@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares the file systems that the machine should have with those that are mounted. Unlike {@link LastKnownDriveFolders},
+ * Compares the file systems that the machine should have with those that are mounted. Unlike {@link
+ * LastKnownDriveFolders},
  * this also works if no drive of the node is available.
  *
  * @param expected a file in the format of /etc/fstab

@@ -127,7 +127,7 @@ final class Compaction {
     }
 
     private Optional<Segment> selectVictim() {
-        CompactionThreshold.Tolerance tolerance = tolerance();
+        CompactionThreshold.ToleratedDeadSpace tolerance = tolerance();
         lock.lock();
         try {
             Set<Integer> inUse = openShards.segmentsInUse();
@@ -143,7 +143,7 @@ final class Compaction {
         }
     }
 
-    private CompactionThreshold.Tolerance tolerance() {
+    private CompactionThreshold.ToleratedDeadSpace tolerance() {
         try {
             return threshold.tolerance();
         } catch (IOException e) {

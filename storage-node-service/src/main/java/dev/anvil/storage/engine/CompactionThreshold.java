@@ -28,19 +28,19 @@ final class CompactionThreshold {
     }
 
     /** @param availableBytes bytes available for copies until the original segments are deleted */
-    record Tolerance(double deadRatio, long availableBytes) {
+    record ToleratedDeadSpace(double deadRatio, long availableBytes) {
         /** Requires the drive's lock. */
         boolean isExceededBy(Segment segment) {
             return segment.liveBytes() <= availableBytes && (segment.isStale() || segment.deadRatio() >= deadRatio);
         }
     }
 
-    Tolerance tolerance() throws IOException {
+    ToleratedDeadSpace tolerance() throws IOException {
         double free = Math.max(0, disk.usableBytes() - reserveBytes)
                 / (double) disk.driveCount()
                 / Math.max(1, disk.totalBytes());
         double min = Math.min(MIN_DEAD_RATIO, maxDeadRatio);
-        return new Tolerance(
+        return new ToleratedDeadSpace(
                 min + (maxDeadRatio - min) * Math.min(1, free / AMPLE_FREE_SHARE),
                 SharedFileSystemSpace.availableForCompaction(disk, reserveBytes));
     }

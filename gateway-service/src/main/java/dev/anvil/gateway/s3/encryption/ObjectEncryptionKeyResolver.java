@@ -48,7 +48,7 @@ public final class ObjectEncryptionKeyResolver {
     public Optional<NewObjectDataKey> forPart(RequestHeaders headers, Upload upload) {
         Optional<CustomerKey> customerKey = CustomerKey.of(headers);
         Encryption encryption = upload.attributes().protection().encryption();
-        if (!(encryption instanceof Encryption.CustomerKey)) {
+        if (!(encryption instanceof Encryption.CustomerKeyCheck)) {
             refuseCustomerKey(
                     customerKey, "The multipart upload initiate did not request encryption with a customer key.");
         }
@@ -62,7 +62,7 @@ public final class ObjectEncryptionKeyResolver {
                 requireSameEncryption(headers, RequestedEncryption.SseKms.class);
                 yield Optional.of(new NewObjectDataKey(dataKeys.unwrap(stored), stored));
             }
-            case Encryption.CustomerKey stored -> {
+            case Encryption.CustomerKeyCheck stored -> {
                 CustomerKey key = requireMatchingKey(
                         stored,
                         customerKey,
@@ -99,7 +99,7 @@ public final class ObjectEncryptionKeyResolver {
 
     private Optional<DataKey> toRead(Optional<CustomerKey> customerKey, ObjectVersion version) {
         Encryption encryption = version.attributes().protection().encryption();
-        if (encryption instanceof Encryption.CustomerKey stored) {
+        if (encryption instanceof Encryption.CustomerKeyCheck stored) {
             CustomerKey key = requireMatchingKey(
                     stored,
                     customerKey,
@@ -112,7 +112,7 @@ public final class ObjectEncryptionKeyResolver {
     }
 
     private CustomerKey requireMatchingKey(
-            Encryption.CustomerKey stored, Optional<CustomerKey> customerKey, String missingMessage) {
+            Encryption.CustomerKeyCheck stored, Optional<CustomerKey> customerKey, String missingMessage) {
         CustomerKey key =
                 customerKey.orElseThrow(() -> new S3ErrorException(S3ErrorCode.INVALID_REQUEST, missingMessage));
         if (!dataKeys.matches(stored, key.bytes())) {
@@ -144,7 +144,7 @@ public final class ObjectEncryptionKeyResolver {
                         .header(EncryptionHeaders.KMS_KEY, stored.key().name())
                         .header(EncryptionHeaders.CONTEXT, request.get(EncryptionHeaders.CONTEXT))
                         .header(EncryptionHeaders.BUCKET_KEY, stored.bucketKey() ? "true" : null);
-            case Encryption.CustomerKey _ ->
+            case Encryption.CustomerKeyCheck _ ->
                 response.header(CUSTOMER_ALGORITHM, EncryptionHeaders.AES256)
                         .header(
                                 CUSTOMER_MD5,

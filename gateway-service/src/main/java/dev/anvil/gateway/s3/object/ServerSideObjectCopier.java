@@ -137,7 +137,7 @@ public final class ServerSideObjectCopier {
                         && target.key().equals(source.key())
                         && target.context().equals(source.context())
                         && target.bucketKey() == source.bucketKey();
-            case Encryption.CustomerKey _ -> false;
+            case Encryption.CustomerKeyCheck _ -> false;
         };
     }
 

@@ -12,12 +12,12 @@ final class PlatformThreadQueryRunner {
     private PlatformThreadQueryRunner() {}
 
     @FunctionalInterface
-    interface Task {
+    interface RunningQuery {
         void run() throws IOException;
     }
 
     /** Does not return before the thread has ended, because the thread writes to the response. */
-    static void run(Task task) throws IOException {
+    static void run(RunningQuery task) throws IOException {
         FutureTask<Boolean> result = new FutureTask<>(() -> {
             task.run();
             return true;

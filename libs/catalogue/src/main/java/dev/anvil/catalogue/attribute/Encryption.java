@@ -14,5 +14,5 @@ public sealed interface Encryption {
             implements Encryption {}
 
     /** The client provides the key with each request (SSE-C); salt and check value verify it. */
-    record CustomerKey(String salt, String check) implements Encryption {}
+    record CustomerKeyCheck(String salt, String check) implements Encryption {}
 }

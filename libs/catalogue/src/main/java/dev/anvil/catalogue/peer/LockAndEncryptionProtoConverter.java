@@ -95,7 +95,7 @@ public final class LockAndEncryptionProtoConverter {
                                 .setBucketKey(named.bucketKey())
                                 .setWrappedKey(named.wrappedKey()))
                         .build();
-            case Encryption.CustomerKey customer ->
+            case Encryption.CustomerKeyCheck customer ->
                 message.setCustomer(dev.anvil.metadata.v1.Encryption.CustomerKey.newBuilder()
                                 .setSalt(customer.salt())
                                 .setCheck(customer.check()))
@@ -118,7 +118,7 @@ public final class LockAndEncryptionProtoConverter {
                         text(named.getWrappedKey()));
             }
             case CUSTOMER ->
-                new Encryption.CustomerKey(
+                new Encryption.CustomerKeyCheck(
                         text(message.getCustomer().getSalt()),
                         text(message.getCustomer().getCheck()));
             // Treating an unknown type of encryption as none would return encrypted data to clients.

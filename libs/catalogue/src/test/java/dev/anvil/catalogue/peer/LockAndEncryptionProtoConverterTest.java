@@ -19,7 +19,7 @@ final class LockAndEncryptionProtoConverterTest {
                 new Encryption.ServiceKey("id", "wrapped"),
                 new Encryption.NamedKey(key, EncryptionContext.NONE, false, "id:wrapped"),
                 new Encryption.NamedKey(key, new EncryptionContext("{\"a\":\"b\"}"), true, "id:wrapped"),
-                new Encryption.CustomerKey("salt", "check"))) {
+                new Encryption.CustomerKeyCheck("salt", "check"))) {
             ObjectLockAndEncryption protection = ObjectLockAndEncryption.NONE.with(encryption);
             assertThat(LockAndEncryptionProtoConverter.protection(LockAndEncryptionProtoConverter.message(protection)))
                     .isEqualTo(protection);
