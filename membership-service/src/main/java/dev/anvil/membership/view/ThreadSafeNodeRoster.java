@@ -10,8 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A thread-safe {@link NodeRosterStateMachine} with a way to wait for the next view. A watcher waits for a view that is
- * newer than its
- * last one, so a slow watcher skips views and delays no others.
+ * newer than its last one, so a slow watcher skips views and delays no others.
  */
 public final class ThreadSafeNodeRoster {
     private final ReentrantLock lock = new ReentrantLock();
