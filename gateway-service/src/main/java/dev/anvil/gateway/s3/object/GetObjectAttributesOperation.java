@@ -69,7 +69,7 @@ final class GetObjectAttributesOperation implements S3OperationProvider {
         keys.toRead(context.headers(), version);
         ObjectPartsPageRequest page = ObjectPartsPageRequest.of(context);
         ObjectPartPage parts = attributes.contains(Attribute.OBJECT_PARTS)
-                ? lookup.parts(request.bucket(), version, page.marker(), page.limit())
+                ? lookup.parts(request, version, page.marker(), page.limit())
                 : ObjectPartPage.NONE;
         return S3Response.ok()
                 .header("Last-Modified", version.modified())

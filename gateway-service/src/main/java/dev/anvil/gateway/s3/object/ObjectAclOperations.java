@@ -13,7 +13,6 @@ import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.acl.AclXml;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
@@ -28,19 +27,13 @@ final class ObjectAclOperations implements S3OperationProvider {
     private final S3RequestAuthorizer access;
     private final RequestedAclResolver acls;
     private final ObjectCatalogue objects;
-    private final StaleBucketRetry bucketRetry;
 
     ObjectAclOperations(
-            ObjectLookup lookup,
-            S3RequestAuthorizer access,
-            RequestedAclResolver acls,
-            ObjectCatalogue objects,
-            StaleBucketRetry bucketRetry) {
+            ObjectLookup lookup, S3RequestAuthorizer access, RequestedAclResolver acls, ObjectCatalogue objects) {
         this.lookup = lookup;
         this.access = access;
         this.acls = acls;
         this.objects = objects;
-        this.bucketRetry = bucketRetry;
     }
 
     @Override
@@ -66,7 +59,7 @@ final class ObjectAclOperations implements S3OperationProvider {
                 ? null
                 : AclJsonCodec.encode(acl);
         UnsupportedHeaderCheck.require(request.context().headers());
-        VersionId updated = bucketRetry.call(request.bucket(), bucket -> objects.putAcl(bucket.id(), found, document));
+        VersionId updated = lookup.callForFoundVersion(request, bucket -> objects.putAcl(bucket.id(), found, document));
         return S3Response.ok()
                 .header(ObjectResponseHeaders.VERSION_ID, ObjectResponseHeaders.versionId(request.bucket(), updated));
     }

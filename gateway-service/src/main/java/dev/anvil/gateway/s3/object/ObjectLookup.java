@@ -14,9 +14,11 @@ import dev.anvil.gateway.s3.header.VersionParameter;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -64,11 +66,28 @@ public final class ObjectLookup {
     }
 
     /** Returns up to {@code limit} parts of a multipart object after the given number, with their checksums. */
-    ObjectPartPage parts(Bucket bucket, ObjectVersion version, int after, int limit) {
+    ObjectPartPage parts(S3Request.OfObject request, ObjectVersion version, int after, int limit) {
         return version.isMultipart()
-                ? bucketRetry.call(
-                        bucket, current -> objects.parts(current.id(), version.key(), version.version(), after, limit))
+                ? callForFoundVersion(
+                        request, bucket -> objects.parts(bucket.id(), version.key(), version.version(), after, limit))
                 : ObjectPartPage.NONE;
+    }
+
+    /**
+     * Calls the catalogue with the id of the version that was found for this request. If that version was deleted in
+     * the meantime, the error must be the one for the request, which may not have named a version.
+     */
+    <T> T callForFoundVersion(S3Request.OfObject request, Function<Bucket, T> call) {
+        try {
+            return bucketRetry.call(request.bucket(), call);
+        } catch (ServiceFailure e) {
+            if (!e.is(RefusalReason.NO_SUCH_VERSION) && !e.is(RefusalReason.METHOD_NOT_ALLOWED)) {
+                throw e;
+            }
+            // Throws that error, unless the key has another object now.
+            var _ = find(request);
+            throw RefusalReason.CONFLICT.failure("the object was replaced during the request: try again");
+        }
     }
 
     private ResolvedVersion resolve(

@@ -87,13 +87,15 @@ final class ObjectReadOperations implements S3OperationProvider {
         ReadPreconditions conditions = ReadPreconditions.of(context.headers());
         ReadPreconditions.Result result = conditions.evaluate(version.etag(), version.modified());
         return switch (result) {
-            case PROCEED -> content(context, bucket, version, key);
+            case PROCEED -> content(request, version, key);
             case NOT_MODIFIED -> ObjectResponseHeaders.validators(S3Response.status(304), bucket, version);
             case FAILED -> throw conditions.error(result);
         };
     }
 
-    private S3Response content(S3RequestContext context, Bucket bucket, ObjectVersion version, @Nullable DataKey key) {
+    private S3Response content(S3Request.OfObject request, ObjectVersion version, @Nullable DataKey key) {
+        S3RequestContext context = request.context();
+        Bucket bucket = request.bucket();
         RequestedRange selection = RequestedRange.of(context, version);
         ByteRange range = selection.range();
         S3Response response =
@@ -116,17 +118,18 @@ final class ObjectReadOperations implements S3OperationProvider {
             response = response.header("x-amz-mp-parts-count", version.partCount());
         }
         if (wantsChecksum(context)) {
-            response = ChecksumCodec.addTo(response, checksums(bucket, version, selection));
+            response = ChecksumCodec.addTo(response, checksums(request, version, selection));
         }
         return ResponseOverrides.of(context).applyTo(response).stream(
                 range.length(), out -> contents.read(version, key, range, out));
     }
 
     /** Returns the checksums of the returned data: the whole object or a part; a range has none. */
-    private List<StoredChecksum> checksums(Bucket bucket, ObjectVersion version, RequestedRange selection) {
+    private List<StoredChecksum> checksums(
+            S3Request.OfObject request, ObjectVersion version, RequestedRange selection) {
         if (selection.part() > 0 && version.isMultipart()) {
             boolean composite = version.checksums().stream().anyMatch(StoredChecksum::composite);
-            return lookup.parts(bucket, version, selection.part() - 1, 1).parts().stream()
+            return lookup.parts(request, version, selection.part() - 1, 1).parts().stream()
                     .flatMap(part -> part.checksums().stream())
                     .filter(stored -> ObjectPartsPageRequest.hasSameAlgorithm(version, stored))
                     // A part's checksum is reported with the checksum type of the object.

@@ -11,7 +11,6 @@ import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.header.TagCodec;
 import dev.anvil.model.VersionId;
@@ -25,12 +24,10 @@ final class ObjectTaggingOperations implements S3OperationProvider {
     private static final int MAX_DOCUMENT_BYTES = 64 * 1024;
 
     private final ObjectCatalogue objects;
-    private final StaleBucketRetry bucketRetry;
     private final ObjectLookup lookup;
 
-    ObjectTaggingOperations(ObjectCatalogue objects, StaleBucketRetry bucketRetry, ObjectLookup lookup) {
+    ObjectTaggingOperations(ObjectCatalogue objects, ObjectLookup lookup) {
         this.objects = objects;
-        this.bucketRetry = bucketRetry;
         this.lookup = lookup;
     }
 
@@ -78,7 +75,7 @@ final class ObjectTaggingOperations implements S3OperationProvider {
             S3Response response, S3Request.OfObject request, S3Request.OfObject authorized, List<Tag> tags) {
         ObjectVersion found = lookup.find(authorized);
         UnsupportedHeaderCheck.require(request.context().headers());
-        VersionId updated = bucketRetry.call(request.bucket(), bucket -> objects.putTags(bucket.id(), found, tags));
+        VersionId updated = lookup.callForFoundVersion(authorized, bucket -> objects.putTags(bucket.id(), found, tags));
         return response.header(
                 ObjectResponseHeaders.VERSION_ID, ObjectResponseHeaders.versionId(request.bucket(), updated));
     }

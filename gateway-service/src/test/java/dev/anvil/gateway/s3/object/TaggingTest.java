@@ -7,6 +7,8 @@ import dev.anvil.gateway.memory.Reply;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class TaggingTest {
     private final MemoryGateway gateway = new MemoryGateway();
@@ -36,6 +38,36 @@ final class TaggingTest {
         assertThat(after.header("etag")).isEqualTo(before.header("etag"));
         assertThat(gateway.send("DELETE", "/photos/cat?tagging").status()).isEqualTo(204);
         assertThat(tags()).contains("<TagSet></TagSet>");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUT, tagging, <Tagging><TagSet/></Tagging>", "DELETE, tagging, ''", "PUT, acl, ''"})
+    void aChangeOfAnObjectThatIsDeletedMeanwhileFindsNoSuchKey(String method, String resource, String body) {
+        gateway.objects.afterLookUp(() -> gateway.send("DELETE", "/photos/cat"));
+
+        assertThat(change(method, resource, body).code()).isEqualTo("NoSuchKey");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUT, tagging, <Tagging><TagSet/></Tagging>", "DELETE, tagging, ''", "PUT, acl, ''"})
+    void aChangeOfAnObjectWhoseVersionIsRemovedMeanwhileCanBeRepeated(String method, String resource, String body) {
+        gateway.send(
+                "PUT",
+                "/photos?versioning",
+                "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
+        gateway.objects.afterLookUp(() -> {
+            gateway.send("PUT", "/photos/cat", "woof");
+            gateway.send("DELETE", "/photos/cat?versionId=null");
+        });
+
+        assertThat(change(method, resource, body).code()).isEqualTo("SlowDown");
+        assertThat(change(method, resource, body).status()).isIn(200, 204);
+    }
+
+    private Reply change(String method, String resource, String body) {
+        return resource.equals("acl")
+                ? gateway.send(method, "/photos/cat?acl", "x-amz-acl", "bucket-owner-full-control")
+                : gateway.send(method, "/photos/cat?" + resource, body);
     }
 
     private String tags() {
