@@ -1,10 +1,14 @@
 drop function if exists close_bucket(uuid, interval);
+drop function if exists close_bucket(uuid);
 drop function if exists abort_next_upload(uuid, interval);
 
 -- Closes a bucket if it has no version and no delete marker. As in S3, uploads do not keep a bucket: the
 -- caller aborts them afterwards. Every commit holds the bucket's lock shared, so it is either finished before or
 -- refused afterwards.
-create or replace function close_bucket(p_bucket uuid) returns boolean
+--
+-- A branch may have delete markers. The caller has found that it inherits no object up to the key p_after, which stays
+-- true, because a marker that hides an inherited object is only replaced, never removed.
+create or replace function close_bucket(p_bucket uuid, p_after text default '') returns boolean
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
     b bucket;
@@ -13,8 +17,10 @@ begin
     select * into b from bucket where bucket_id = p_bucket and not closed;
     if not found then
         return true;
-    elsif b.layered and exists (select from list_layers(p_bucket, null, '', '', '', 1, 20000))
-            or b.base_id is null and exists (select from object_version where bucket_id = p_bucket and latest) then
+    elsif b.layered and exists (select from list_layers(p_bucket, null, '', '', p_after, 1, 20000))
+            or exists (
+                select from object_version
+                where bucket_id = p_bucket and latest and (b.base_id is null or not delete_marker)) then
         return false;
     end if;
     perform require_no_dependants(p_bucket);
@@ -64,6 +70,10 @@ begin
     perform lock_bucket_exclusively(p_bucket);
     if p_versioning <> 0 and exists (select from bucket where bucket_id = p_bucket and base_id is not null) then
         perform refuse('INVALID_BUCKET_STATE', 'a branch cannot have versioning; its history keeps earlier objects');
+    elsif p_versioning = 1
+            and exists (select from bucket where bucket_id = p_bucket and change_id is not null and versioning <> 1) then
+        -- Its staged rows have the id of the null version, which they could not keep.
+        perform refuse('CONFLICT', 'a restore or a merge of the bucket is running: enable versioning when it has ended');
     end if;
     update bucket set versioning = p_versioning where bucket_id = p_bucket and not closed;
     return found;

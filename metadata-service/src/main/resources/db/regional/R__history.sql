@@ -232,6 +232,51 @@ begin
     return true;
 end $$;
 
+-- The branches of a bucket, at any depth, from which merges have reached it, and the time of their last state that has.
+-- A merge that was undone counts as well.
+create or replace function merged_branches(p_bucket uuid) returns table (branch_id uuid, merged_until timestamptz)
+language plpgsql stable as $$
+begin
+    return query
+    with recursive merged (id, until) as (
+        select p_bucket, 'infinity'::timestamptz
+        union all
+        select branch.bucket_id, coalesce(
+            (select max(c.source_at) from bucket_change c
+            where c.bucket_id = base.id and c.source_id = branch.bucket_id and c.kind = 'MERGE'
+                and c.published <= base.until),
+            -- The base remembers only its last changes.
+            case when branch.merged_at <= base.until and not exists (
+                    select from bucket_change c
+                    where c.bucket_id = base.id and c.source_id = branch.bucket_id and c.kind = 'MERGE'
+                        and c.published is not null)
+                then branch.merged_at end)
+        from merged base join bucket branch on branch.base_id = base.id
+        where base.until is not null)
+    select id, until from merged where id <> p_bucket and until is not null;
+end $$;
+
+-- The current row and the history of a key in a bucket without versioning.
+create or replace function rows_of_key(p_bucket uuid, p_key text) returns setof object_version
+language sql stable as $$
+    select * from object_version where bucket_id = p_bucket and key = p_key and latest
+    union all
+    select (version).* from object_history where bucket_id = p_bucket and key = p_key
+$$;
+
+-- Equal for an object and the copies that share its bytes; null if it is empty.
+create or replace function first_blob(p_version object_version) returns uuid
+language plpgsql stable as $$
+begin
+    if p_version.part_count > 0 then
+        return (
+            select blob_id from version_part
+            where bucket_id = p_version.bucket_id and commit_id = p_version.commit_id and blob_id is not null
+            order by part_number limit 1);
+    end if;
+    return p_version.blob_id;
+end $$;
+
 -- Deletes up to p_limit rows of a key for good, and their clones in the branches of the bucket. A delete marker is
 -- deleted after the objects that it hides, so no state shows one of them in between. Returns how many of the rows of
 -- the bucket itself were objects, plus the objects that only branches still had.
@@ -246,6 +291,7 @@ declare
     locked snapshot;
     page object_version[];
     contents uuid[];
+    blobs uuid[];
     member uuid;
     gone object_version[] := '{}';
     v object_version;
@@ -305,15 +351,16 @@ begin
                 select change_id from bucket_change where change_id = b.change_id and source_id = p_bucket)));
         -- The same holds for what was merged, which its branch still has.
         page := page || array(
-            select merged.version from bucket branch cross join lateral (
-                select o::object_version as version from object_version o
-                where o.bucket_id = branch.bucket_id and o.key = p_key and o.latest
-                union all
-                select version from object_history where bucket_id = branch.bucket_id and key = p_key) as merged
-            where branch.base_id = p_bucket and is_object(merged.version)
-                and since_of(merged.version) <= branch.merged_at);
+            select merged from merged_branches(p_bucket) branch, rows_of_key(branch.branch_id, p_key) merged
+            where is_object(merged) and since_of(merged) <= branch.merged_until);
     end if;
-    contents := array(select content_id(listed) from unnest(page) as listed);
+    -- A copy of the key onto itself in a branch is another object with the same bytes.
+    blobs := array(select first_blob(listed) from unnest(page) as listed);
+    contents := array(
+        select content_id(listed) from unnest(page) as listed
+        union
+        select content_id(kept) from unnest(family[2:]) as branch, rows_of_key(branch, p_key) kept
+        where first_blob(kept) = any (blobs));
     foreach member in array family || array(
             select change_id from bucket where bucket_id = any (family) and change_id is not null) loop
         for h in

@@ -187,7 +187,7 @@ class HistoryCommandsIT {
         delete("undeleted", "a");
         anvil("bucket rm undeleted");
         assertThat(anvil("bucket undelete")).contains("undeleted");
-        anvil("bucket undelete undeleted");
+        assertThat(anvil("bucket undelete undeleted")).contains("replication or a snapshot schedule");
         assertThat(content("undeleted")).isEqualTo(Map.of("a", "1", "a.bak", "2", "folder/b", "3"));
     }
 

@@ -80,6 +80,7 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
         return history.show(
                 new BulkChangeCommandMixin.Report(name, undeleted, null),
                 () -> "brought back bucket " + name + " with " + HumanReadableText.count(undeleted.added(), "object")
-                        + " (" + new HumanReadableBytes(undeleted.bytes()) + ")");
+                        + " (" + new HumanReadableBytes(undeleted.bytes()) + ")"
+                        + "\nif it had replication or a snapshot schedule, set them up again: they ended with its deletion");
     }
 }

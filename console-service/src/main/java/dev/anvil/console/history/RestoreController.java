@@ -133,7 +133,8 @@ final class RestoreController {
                 TimeLimitedRestoreAndMergeRunner.run(history.undelete(ObjectSelection.wholeBucket(bucket), ""));
         FlashMessage.success(
                 response,
-                "Restored the bucket " + bucket + (files.isVisible() ? "" : ". Its files appear in a moment"));
+                "Restored the bucket " + bucket + ", without replication and snapshot schedules"
+                        + (files.isVisible() ? "" : ". Its files appear in a moment"));
         return "redirect:/buckets/{bucket}";
     }
 }

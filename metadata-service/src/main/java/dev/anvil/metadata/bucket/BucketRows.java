@@ -52,6 +52,13 @@ final class BucketRows {
                 .optional();
     }
 
+    Optional<Bucket> find(BucketId bucket) {
+        return jdbc.sql(WITH_SETTINGS + " where bucket.bucket_id = ?")
+                .param(bucket.value())
+                .query((row, _) -> bucket(row, settings(row)))
+                .optional();
+    }
+
     /** Returns buckets ordered by name, without their settings. */
     List<Bucket> list(TenantId tenant, String prefix, String after, int limit) {
         return jdbc.sql(WITHOUT_SETTINGS + """
@@ -129,13 +136,13 @@ final class BucketRows {
                 .isPresent();
     }
 
-    /** @return false if the name is taken */
+    /** @return false if the name or the id is taken */
     boolean insert(Bucket bucket) {
         List<String> names = List.copyOf(bucket.settings().keySet());
         return jdbc.sql("""
                         insert into bucket (bucket_id, name, tenant_id, region, settings, created)
                         values (?, ?, ?, ?, jsonb_object(?::text[], ?::text[]), ?)
-                        on conflict (name) do nothing""")
+                        on conflict do nothing""")
                         .params(
                                 bucket.id().value(),
                                 bucket.name().value(),

@@ -162,6 +162,11 @@ public final class BucketStore {
 
     /** Brings the last deleted bucket with this name back. It has its id and its settings, and so its history. */
     public Bucket undelete(BucketName name, TenantId tenant) {
+        // A regional database that was restored to before an undeletion leaves the same state as an interrupted
+        // deletion.
+        rows.find(name)
+                .filter(bucket -> bucket.isOwnedBy(tenant) && isDeletedInRegion(bucket))
+                .ifPresent(this::completeDeletion);
         return transactions.execute(_ -> {
             requireRoomForBucket(tenant);
             if (!rows.undelete(name, tenant, localRegion.name())) {
@@ -285,14 +290,21 @@ public final class BucketStore {
             return;
         }
         Bucket bucket = existing.get();
-        if (localRegion.serves(bucket.region())
-                && localRegion.bucketsOf(bucket.region()).isDeleted(bucket.id())) {
-            // Removes the remaining uploads, which cannot be found without the row.
-            localRegion.bucketsOf(bucket.region()).markDeletedIfEmpty(bucket.id());
-            deleteRow(bucket);
-            return;
+        if (!isDeletedInRegion(bucket)) {
+            throw BucketFailureFactory.exists(bucket, newBucket.tenant());
         }
-        throw BucketFailureFactory.exists(bucket, newBucket.tenant());
+        completeDeletion(bucket);
+    }
+
+    private boolean isDeletedInRegion(Bucket bucket) {
+        return localRegion.serves(bucket.region())
+                && localRegion.bucketsOf(bucket.region()).isDeleted(bucket.id());
+    }
+
+    private void completeDeletion(Bucket bucket) {
+        // Removes the remaining uploads, which cannot be found without the row.
+        localRegion.bucketsOf(bucket.region()).markDeletedIfEmpty(bucket.id());
+        deleteRow(bucket);
     }
 
     /** Locks the tenant until the end of the transaction. */
@@ -324,7 +336,15 @@ public final class BucketStore {
     }
 
     private void deleteRow(Bucket bucket) {
-        deleteRow(bucket.id(), localRegion.bucketsOf(bucket.region()).historyRetention(bucket.id()));
+        RegionalBucketStore regional = localRegion.bucketsOf(bucket.region());
+        Duration undoTime = regional.historyRetention(bucket.id());
+        transactions.executeWithoutResult(_ -> {
+            // An undeletion may have completed this deletion and opened the bucket again.
+            if (rows.lock(bucket.name())
+                    && (regional.isDeleted(bucket.id()) || regional.markDeletedIfEmpty(bucket.id()))) {
+                deleteRow(bucket.id(), undoTime);
+            }
+        });
     }
 
     private void deleteRow(BucketId bucket, Duration undoTime) {

@@ -117,6 +117,7 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
         }
         try {
             compareAll(regional);
+            new UnnamedBranchRecovery(rows, notifier, clock).run(regional);
         } catch (DataAccessException | TransactionException e) {
             return permitReads(e);
         }

@@ -8,12 +8,14 @@ import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Buckets in the regional database. Changes wait for running commits, and later commits see them. */
 @RegionalComponent
 public final class RegionalBucketRows implements RegionalBucketStore {
     private static final int PARTS_PER_TRANSACTION = 10_000;
+    private static final int KEYS_PER_STATEMENT = 10_000;
 
     private final RegionalDatabase database;
     private final Duration reclaimDelay;
@@ -36,13 +38,33 @@ public final class RegionalBucketRows implements RegionalBucketStore {
 
     @Override
     public boolean markDeletedIfEmpty(BucketId bucket) {
-        boolean closed = database.value(Boolean.class, "select close_bucket(?)", bucket.value());
+        boolean closed =
+                database.value(Boolean.class, "select close_bucket(?, ?)", bucket.value(), skipDeletedKeys(bucket));
         if (closed) {
             abortUploads(bucket);
             database.stopReplication(bucket.value());
             database.deleteUnreplicatedVersions(bucket.value());
         }
         return closed;
+    }
+
+    /**
+     * Returns a key up to which a branch has no object, close to its first object or its end. Uses several statements,
+     * because a branch has a delete marker for each object that was deleted in it.
+     */
+    private String skipDeletedKeys(BucketId bucket) {
+        String after = "";
+        while (true) {
+            List<String> next =
+                    database.list((row, _) -> row.getString(1), """
+                    select page.key from bucket b, lateral (
+                        select kind, key from list_layers(b.bucket_id, null, '', '', ?, 1, ?) limit 1) as page
+                    where b.bucket_id = ? and b.base_id is not null and page.kind = 2""", after, KEYS_PER_STATEMENT, bucket.value());
+            if (next.isEmpty()) {
+                return after;
+            }
+            after = next.getFirst();
+        }
     }
 
     /** Uses several transactions, because all uploads together could exceed the statement timeout. */

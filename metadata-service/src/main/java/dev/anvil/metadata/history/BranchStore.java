@@ -1,8 +1,8 @@
 package dev.anvil.metadata.history;
 
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.NewBucket;
+import dev.anvil.metadata.bucket.BranchSettings;
 import dev.anvil.metadata.bucket.BucketStore;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.bucket.RegionalBucketStore;
@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,11 +44,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class BranchStore {
     private static final Logger LOG = LoggerFactory.getLogger(BranchStore.class);
     private static final int MAX_EXPIRED = 100;
-
-    /** The access control lists of inherited objects must not grant access to the branch. */
-    private static final String WITHOUT_ACLS = """
-            <OwnershipControls xmlns="http://s3.amazonaws.com/doc/2006-03-01/">\
-            <Rule><ObjectOwnership>BucketOwnerEnforced</ObjectOwnership></Rule></OwnershipControls>""";
 
     /** A branch begins with the state that its base had at {@code baseTime}. */
     public record Branch(
@@ -82,7 +76,6 @@ public final class BranchStore {
         this.globalTransactions = globalTransactions;
     }
 
-    /** Of the settings of the base, the branch gets only the default encryption. */
     public Branch create(
             Bucket base, @Nullable PointInTime at, BucketName name, @Nullable Duration lifetime, @Nullable Long quota) {
         if (lifetime != null && (!lifetime.isPositive() || lifetime.compareTo(HistorySettings.MAX_RETENTION) > 0)) {
@@ -98,11 +91,8 @@ public final class BranchStore {
 
     private BucketId createBucket(
             Bucket base, @Nullable PointInTime at, BucketName name, @Nullable Duration lifetime, @Nullable Long quota) {
-        Map<BucketSetting, String> settings = new EnumMap<>(BucketSetting.class);
-        settings.put(BucketSetting.OWNERSHIP, WITHOUT_ACLS);
-        base.setting(BucketSetting.ENCRYPTION).ifPresent(document -> settings.put(BucketSetting.ENCRYPTION, document));
         Bucket branch = buckets.create(
-                new NewBucket(name, base.tenant(), base.region(), BucketSetting.byName(settings)),
+                new NewBucket(name, base.tenant(), base.region(), BranchSettings.of(base)),
                 created -> database.call(
                         "select create_branch(?, ?, ?)",
                         base.id().value(),

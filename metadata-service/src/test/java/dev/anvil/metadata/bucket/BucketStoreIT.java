@@ -67,6 +67,19 @@ class BucketStoreIT {
     }
 
     @Test
+    void lateDeletionKeepsTheNameOfABucketThatIsBackWithObjects() {
+        Bucket made = create("back-again", tenant);
+        regional.afterClosing = () -> {
+            regional.undelete(made.id());
+            regional.full.add(made.id());
+        };
+
+        buckets.delete(made.name(), tenant);
+
+        assertThat(buckets.get(made.name())).isEqualTo(made);
+    }
+
+    @Test
     void bucketCanBeCreatedWithVersioning() {
         Bucket made = buckets.create(new NewBucket(
                 new BucketName("begins-versioned"), tenant, REGION, Map.of(VERSIONING, "Enabled", "cors", "<Cors/>")));

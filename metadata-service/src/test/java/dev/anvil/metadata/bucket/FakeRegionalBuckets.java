@@ -21,6 +21,7 @@ final class FakeRegionalBuckets implements RegionalBucketStore {
     final Set<BucketId> uploading = ConcurrentHashMap.newKeySet();
     final Set<BucketId> receiving = ConcurrentHashMap.newKeySet();
     volatile boolean answersAreLost;
+    volatile Runnable afterClosing = () -> {};
 
     @Override
     public void create(BucketId bucket, Versioning versioning) {
@@ -35,6 +36,7 @@ final class FakeRegionalBuckets implements RegionalBucketStore {
         open.remove(bucket);
         closed.add(bucket);
         uploading.remove(bucket);
+        afterClosing.run();
         return true;
     }
 

@@ -33,6 +33,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -154,6 +155,59 @@ class RegionalBucketReconcilerIT {
                         .query(Integer.class)
                         .single())
                 .isZero();
+    }
+
+    @Test
+    void branchesThatOnlyTheRegionHasGetAName() throws SQLException {
+        Bucket base = create("base", Map.of());
+        // The inner branch is found first.
+        UUID outer = branch(base.id().value(), new UUID(2, 0), null);
+        UUID inner = branch(outer, new UUID(1, 0), "1 day");
+        UUID beingCreated = branch(base.id().value(), new UUID(3, 0), "10 minutes");
+
+        assertThat(compare(comparison(GLOBAL.dataSource()))).isTrue();
+
+        assertThat(buckets.list(TENANT, "recovered-", "", 10).items())
+                .extracting(bucket -> bucket.id().value())
+                .containsExactly(inner, outer)
+                .doesNotContain(beingCreated);
+        assertThat(buckets.get(new BucketName("recovered-" + outer)).settings()).containsOnlyKeys("ownership");
+        buckets.delete(new BucketName("recovered-" + inner), TENANT);
+        buckets.delete(new BucketName("recovered-" + outer), TENANT);
+        assertThat(compare(comparison(GLOBAL.dataSource()))).isTrue();
+        assertThat(buckets.list(TENANT, "recovered-", "", 10).items()).isEmpty();
+    }
+
+    private static UUID branch(UUID base, UUID branch, @Nullable String lifetime) {
+        REGIONAL_JDBC
+                .sql("select create_branch(?, null, ?)")
+                .params(base, branch)
+                .query((_, _) -> "")
+                .list();
+        REGIONAL_JDBC
+                .sql("update bucket set expires = now() + ?::interval where bucket_id = ?")
+                .param(lifetime)
+                .param(branch)
+                .update();
+        return branch;
+    }
+
+    @Test
+    void anUndeletionThatTheRegionHasLostCanBeRepeated() {
+        Bucket bucket = create("undeleted", Map.of("versioning", "Enabled"));
+        REGIONAL_JDBC
+                .sql("update bucket set closed = true, history_retention = '1 day' where bucket_id = ?")
+                .param(bucket.id().value())
+                .update();
+
+        assertThat(buckets.undelete(bucket.name(), TENANT)).isEqualTo(bucket);
+
+        assertThat(REGIONAL_JDBC
+                        .sql("select closed from bucket where bucket_id = ?")
+                        .param(bucket.id().value())
+                        .query(Boolean.class)
+                        .single())
+                .isFalse();
     }
 
     @Test

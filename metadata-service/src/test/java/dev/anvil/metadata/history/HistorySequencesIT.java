@@ -16,10 +16,13 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
+import dev.anvil.model.VersionId;
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -97,6 +100,107 @@ class HistorySequencesIT {
         assertThat(List.of(snapshot, merged))
                 .allSatisfy(state -> assertThat(history.sizes(state)).isEmpty());
         assertThat(history.sizes(continued)).isEqualTo(Map.of("key", 4L, "other", 3L));
+    }
+
+    @Test
+    void aPurgeReachesContentThatWasMergedThroughTwoLevels() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        BucketId middle = history.branch(bucket);
+        BucketId merged = history.branch(middle);
+        BucketId late = history.branch(middle);
+        catalogue.put(merged, "key", 1);
+        catalogue.put(late, "key", 3);
+        merge(middle, merged);
+        merge(bucket, middle);
+        catalogue.put(middle, "key", 2);
+        merge(bucket, middle);
+        history.run(RestoreOrMergeRequest.merge(middle, late, true));
+        List.of(bucket, middle).forEach(each -> catalogue.expiry.dropWhile(each, () -> true));
+
+        history.histories.purge(bucket, KEY);
+
+        assertThat(history.sizes(merged)).isEmpty();
+        assertThat(List.of(late, middle))
+                .as("branches with an object that has never reached the bucket")
+                .allSatisfy(branch -> assertThat(history.sizes(branch)).isEqualTo(Map.of("key", 3L)));
+    }
+
+    @Test
+    void aPurgeReachesTheContentOfAMergeThatWasUndone() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        BucketId branch = history.branch(bucket);
+        catalogue.put(branch, "key", 1);
+        undo(bucket, merge(bucket, branch));
+        catalogue.expiry.dropWhile(bucket, () -> true);
+
+        history.histories.purge(bucket, KEY);
+
+        merge(bucket, branch);
+        assertThat(history.sizes(bucket)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPurgeReachesAnObjectThatABranchHasCopiedOntoItself(boolean multipart) {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        if (multipart) {
+            history.putMultipart(bucket, "key", 1);
+        } else {
+            catalogue.put(bucket, "key", 1);
+        }
+        BucketId branch = history.branch(bucket);
+        catalogue.commits.copy(RegionalCatalogue.copy(branch, "key", branch, "key"));
+        catalogue.commits.copy(RegionalCatalogue.copy(branch, "key", branch, "other"));
+
+        history.histories.purge(bucket, KEY);
+
+        assertThat(history.sizes(branch)).containsOnlyKeys("other");
+    }
+
+    @Test
+    void versioningCannotBeEnabledUntilARestoreHasEnded() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        catalogue.put(bucket, "key", 1);
+        BucketId snapshot = history.snapshot(bucket, "first");
+        catalogue.put(bucket, "key", 2);
+        UUID change = history.changes.start(RestoreOrMergeRequest.restore(bucket, snapshot, "", false), null);
+
+        for (RestoreOrMergeJob.State state :
+                List.of(RestoreOrMergeJob.State.PREPARING, RestoreOrMergeJob.State.APPLYING)) {
+            assertThatExceptionOfType(ServiceFailure.class)
+                    .isThrownBy(() -> catalogue.buckets.setVersioning(bucket, Versioning.ENABLED))
+                    .matches(failure -> failure.is(RefusalReason.CONFLICT));
+            history.advanceWhile(state, bucket, change);
+        }
+
+        assertThat(catalogue.buckets.setVersioning(bucket, Versioning.ENABLED)).isTrue();
+        assertThat(catalogue.get(bucket, "key", VersionId.NULL).size()).isEqualTo(1);
+    }
+
+    @Test
+    void aBranchWithManyDeletedObjectsCanBeDeletedOnceItIsEmpty() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        List.of("a", "z").forEach(key -> catalogue.put(bucket, key, 1));
+        BucketId branch = history.branch(bucket);
+        catalogue.delete(branch, "a");
+        catalogue.database.update("""
+                insert into object_version
+                select copy.* from object_version marker, generate_series(1, 22000) as n,
+                    jsonb_populate_record(marker, jsonb_build_object('key', 'k' || n)) as copy
+                where marker.bucket_id = ?""", branch.value());
+        assertThat(catalogue.buckets.markDeletedIfEmpty(branch)).isFalse();
+
+        catalogue.delete(branch, "z");
+        catalogue.put(branch, "b", 1);
+        assertThat(catalogue.database.value(Boolean.class, "select close_bucket(?, 'y')", branch.value()))
+                .as("deleted with an object that was written behind the search")
+                .isFalse();
+
+        catalogue.delete(branch, "b");
+        assertThat(catalogue.database.value(Boolean.class, "select close_bucket(?)", branch.value()))
+                .as("one statement has searched all delete markers")
+                .isFalse();
+        assertThat(catalogue.buckets.markDeletedIfEmpty(branch)).isTrue();
     }
 
     @Test

@@ -89,7 +89,7 @@ public final class RunningService implements AutoCloseable {
         return context.getBean(schema == Schema.GLOBAL ? "globalJdbc" : "regionalJdbc", JdbcClient.class);
     }
 
-    <T> T bean(Class<T> type) {
+    public <T> T bean(Class<T> type) {
         return context.getBean(type);
     }
 
