@@ -2,8 +2,7 @@
  * Buckets: their globally unique names, owners and settings. A bucket has a row in the global database, which
  * determines the owner of the name, and one in the database of its region, which determines whether objects can be
  * stored; {@link dev.anvil.metadata.bucket.RegionalBucketStore} gives access to the latter. Creation writes the
- * regional
- * row first, deletion marks it first, so that after a crash a repeated call completes the operation.
+ * regional row first, deletion marks it first, so that after a crash a repeated call completes the operation.
  */
 @NullMarked
 package dev.anvil.metadata.bucket;

@@ -21,8 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts {@link ObjectLockAndEncryption} to and from JSON with the column names of the version table. Names may be
- * added
- * but never changed, because stored data contains them.
+ * added but never changed, because stored data contains them.
  */
 public final class LockAndEncryptionJsonCodec {
     private static final JsonMapper JSON = JsonMapper.builder().build();

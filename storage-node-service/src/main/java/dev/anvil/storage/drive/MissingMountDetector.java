@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares the file systems that the machine should have with those that are mounted. Unlike {@link
- * LastKnownDriveFolders},
- * this also works if no drive of the node is available.
+ * Compares the file systems that the machine should have with those that are mounted. Unlike
+ * {@link LastKnownDriveFolders}, this also works if no drive of the node is available.
  *
  * @param expected a file in the format of /etc/fstab
  * @param mounted a file in the format of /proc/mounts

@@ -1,8 +1,7 @@
 /**
  * The storage engine: stores shards on one drive. It depends on the JDK only, without Spring, gRPC or a logging
  * framework, and all I/O goes through {@link dev.anvil.storage.engine.disk.DriveDirectory}, so that a test can simulate
- * a power
- * failure between any two calls.
+ * a power failure between any two calls.
  *
  * <p><b>Design.</b> The engine is log-structured, like <a href="https://riak.com/assets/bitcask-intro.pdf">Bitcask</a>.
  * Records are appended to segments; a record is a header with checksums and a payload. A shard consists of {@code UNIT}
