@@ -42,6 +42,7 @@ class ConventionsTest {
     /** The formatter does not break string literals. */
     private static final Pattern LONG_LITERAL = Pattern.compile("\"(?:[^\"\\\\]|\\\\.){60,}+\"");
 
+    private static final Pattern JAVA_FILE = Pattern.compile("`([\\w/-]+\\.java)`");
     private static final Pattern TEST_NAME = Pattern.compile("`(\\w+(?:Test|IT))[`#]");
 
     /** Caches and queues without a {@code MemoryAccount}, with the reason. */
@@ -224,6 +225,19 @@ class ConventionsTest {
                 .collect(Collectors.toSet());
         assertThat(named).hasSizeGreaterThan(50);
         assertThat(classes).containsAll(named);
+    }
+
+    @Test
+    void javaFilesInTheRecipesExist() throws IOException {
+        List<Path> sources = sources(root());
+        assertThat(JAVA_FILE
+                        .matcher(Files.readString(root().resolve("CONTRIBUTING.md")))
+                        .results()
+                        .map(match -> match.group(1)))
+                .isNotEmpty()
+                .allSatisfy(named -> assertThat(sources.stream().anyMatch(file -> file.endsWith(named)))
+                        .as(named)
+                        .isTrue());
     }
 
     private static Path root() throws IOException {
