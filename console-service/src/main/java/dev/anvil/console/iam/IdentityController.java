@@ -140,14 +140,14 @@ final class IdentityController {
         return "access/identity";
     }
 
-    private static List<PolicySummary> inlinePolicies(IdentityClient identities, IamIdentityType kind, String name) {
-        List<PolicySummary> summaries = new ArrayList<>();
+    private static List<PolicyInWords> inlinePolicies(IdentityClient identities, IamIdentityType kind, String name) {
+        List<PolicyInWords> summaries = new ArrayList<>();
         for (String policy : identities.inlinePolicies(kind, name)) {
             Optional<String> document = summaries.size() < MAX_SUMMARIES
                     ? EmptyIfAccessDenied.get(() -> identities.policy(kind, name, policy))
                     : Optional.empty();
-            summaries.add(document.map(json -> PolicySummary.of(policy, json))
-                    .orElseGet(() -> new PolicySummary(policy, List.of())));
+            summaries.add(document.map(json -> PolicyInWords.of(policy, json))
+                    .orElseGet(() -> new PolicyInWords(policy, List.of())));
         }
         return summaries;
     }

@@ -21,7 +21,7 @@ class FolderPermissionTest {
                 FolderPermission.of(level, "*", ""))) {
             assertThat(PolicyLinter.check(grant.document(), false)).isEmpty();
             assertThat(grant.name()).matches("[A-Za-z0-9-]{1,128}");
-            assertThat(PolicySummary.of("", PolicyFormatter.format(grant.document()))
+            assertThat(PolicyInWords.of("", PolicyFormatter.format(grant.document()))
                             .sentences())
                     .containsExactly("May " + grant.text());
         }
@@ -33,17 +33,17 @@ class FolderPermissionTest {
                 .document()
                 .replace("s3:PutObject", "s3:*");
 
-        assertThat(PolicySummary.of("", edited).sentences().getFirst())
+        assertThat(PolicyInWords.of("", edited).sentences().getFirst())
                 .startsWith("Allows s3:*, ")
                 .endsWith(" on inbox/*");
-        assertThat(PolicySummary.of("", new AppPolicy("*", "*").document()).sentences())
+        assertThat(PolicyInWords.of("", new AppPolicy("*", "*").document()).sentences())
                 .containsExactly("Allows everything");
     }
 
     @Test
     void examplesOfTheEditorAreGrants() {
         assertThat(PolicyExamples.IDENTITY_POLICIES.values())
-                .extracting(example -> PolicySummary.of("", example).sentences().getFirst())
+                .extracting(example -> PolicyInWords.of("", example).sentences().getFirst())
                 .startsWith("May read BUCKET", "May read and write BUCKET/FOLDER/");
         assertThat(PolicyExamples.IDENTITY_POLICIES.get("A home folder for each user"))
                 .contains("\"s3:prefix\": \"home/${aws:username}/*\"");

@@ -4,7 +4,7 @@ import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.peer.ReplicationProtoConverter;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
-import dev.anvil.copier.ReplicationSourceAndTarget;
+import dev.anvil.copier.NamedReplicationTarget;
 import dev.anvil.gateway.replication.ReplicationQueue;
 import dev.anvil.metadata.v1.ExtendVersionLeasesRequest;
 import dev.anvil.metadata.v1.GetReplicationTargetRequest;
@@ -86,12 +86,12 @@ final class GrpcReplicationQueue implements ReplicationQueue {
     }
 
     @Override
-    public ReplicationSourceAndTarget bucket(BucketId id) {
+    public NamedReplicationTarget bucket(BucketId id) {
         GetReplicationTargetRequest request = GetReplicationTargetRequest.newBuilder()
                 .setBucketId(IdBytesConverter.of(id))
                 .build();
         ReplicationTarget response = CatalogueCallExecutor.callWithRetries(() -> stub.getReplicationTarget(request));
-        return new ReplicationSourceAndTarget(
+        return new NamedReplicationTarget(
                 response.getSourceBucket().isEmpty() ? id.toString() : response.getSourceBucket(),
                 ReplicationProtoConverter.target(response));
     }

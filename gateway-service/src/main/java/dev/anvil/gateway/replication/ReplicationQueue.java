@@ -1,7 +1,7 @@
 package dev.anvil.gateway.replication;
 
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
-import dev.anvil.copier.ReplicationSourceAndTarget;
+import dev.anvil.copier.NamedReplicationTarget;
 import dev.anvil.model.BucketId;
 import java.time.Duration;
 import java.util.Collection;
@@ -26,5 +26,5 @@ public interface ReplicationQueue {
     /** The other store cannot be used. No version of the bucket is tried for a while. */
     void pause(UnreplicatedVersion version, String error);
 
-    ReplicationSourceAndTarget bucket(BucketId id);
+    NamedReplicationTarget bucket(BucketId id);
 }

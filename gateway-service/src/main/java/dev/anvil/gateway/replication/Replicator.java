@@ -3,7 +3,7 @@ package dev.anvil.gateway.replication;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
-import dev.anvil.copier.ReplicationSourceAndTarget;
+import dev.anvil.copier.NamedReplicationTarget;
 import dev.anvil.copier.VersionCopier;
 import dev.anvil.model.BucketId;
 import dev.anvil.runtime.background.LeasedQueueConsumer;
@@ -49,7 +49,7 @@ final class Replicator {
         }
     }
 
-    private final LoadingCache<ReplicationId, ReplicationSourceAndTarget> buckets;
+    private final LoadingCache<ReplicationId, NamedReplicationTarget> buckets;
 
     Replicator(
             ReplicationQueue queue,
@@ -96,7 +96,7 @@ final class Replicator {
 
     private Optional<UnreplicatedVersion> copy(UnreplicatedVersion version) {
         try {
-            ReplicationSourceAndTarget bucket = buckets.get(ReplicationId.of(version));
+            NamedReplicationTarget bucket = buckets.get(ReplicationId.of(version));
             copier.copy(version, bucket, clients.clientOf(bucket.target()));
         } catch (SdkException e) {
             if (ReplicationErrorClassifier.isTargetUnavailable(e)) {
@@ -138,12 +138,12 @@ final class Replicator {
     }
 
     private String describe(UnreplicatedVersion version) {
-        return ReplicationSourceAndTarget.describe(bucketOf(version), version);
+        return NamedReplicationTarget.describe(bucketOf(version), version);
     }
 
     /** Returns the name of the bucket, or its id if the metadata service has not answered. */
     private String bucketOf(UnreplicatedVersion version) {
-        ReplicationSourceAndTarget bucket = buckets.getIfPresent(ReplicationId.of(version));
+        NamedReplicationTarget bucket = buckets.getIfPresent(ReplicationId.of(version));
         return bucket == null ? version.bucket().toString() : bucket.name();
     }
 

@@ -8,7 +8,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
-import dev.anvil.copier.ReplicationSourceAndTarget;
+import dev.anvil.copier.NamedReplicationTarget;
 import dev.anvil.copier.VersionCopier;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.model.BucketId;
@@ -75,8 +75,8 @@ class ReplicatorTest {
         }
 
         @Override
-        public ReplicationSourceAndTarget bucket(BucketId id) {
-            return new ReplicationSourceAndTarget(
+        public NamedReplicationTarget bucket(BucketId id) {
+            return new NamedReplicationTarget(
                     "photos",
                     new ReplicationTarget(URI.create("http://127.0.0.1:1"), "copies", "eu", "key", "secret", true));
         }

@@ -66,7 +66,7 @@ public final class VersionCopier {
     }
 
     /** Does nothing if the version no longer exists, or was copied before. */
-    public void copy(UnreplicatedVersion unreplicated, ReplicationSourceAndTarget bucket, S3Client store)
+    public void copy(UnreplicatedVersion unreplicated, NamedReplicationTarget bucket, S3Client store)
             throws IOException {
         ReplicationTarget target = bucket.target();
         Optional<ResolvedVersion> found = find(unreplicated, null);
@@ -118,12 +118,12 @@ public final class VersionCopier {
     }
 
     private void copyObject(
-            UnreplicatedVersion unreplicated, ObjectVersion version, ReplicationSourceAndTarget bucket, S3Client store)
+            UnreplicatedVersion unreplicated, ObjectVersion version, NamedReplicationTarget bucket, S3Client store)
             throws IOException {
         if (version.attributes().protection().encryption() instanceof Encryption.CustomerKeyCheck) {
             LOG.info(
                     "Not replicated, because only the client has the key (SSE-C): {}",
-                    ReplicationSourceAndTarget.describe(bucket.name(), unreplicated));
+                    NamedReplicationTarget.describe(bucket.name(), unreplicated));
             return;
         }
         if (version.isMultipart()) {

@@ -191,7 +191,7 @@ class VersionCopierTest {
                 new ReplicationTarget(URI.create("http://other"), "copies", "eu", "key", "secret", sameVersionIds);
         copier.copy(
                 new UnreplicatedVersion(BucketId.create(), KEY, 1, id, existing, false, false, 1, NOW),
-                new ReplicationSourceAndTarget("photos", target),
+                new NamedReplicationTarget("photos", target),
                 store);
     }
 

@@ -184,7 +184,7 @@ public final class ClusterGossip implements AutoCloseable {
         List<Announcement> services =
                 roster.localNodes().stream().map(NodeEntry::announcement).toList();
         boolean hasGateway = services.stream().anyMatch(service -> service.role() == NodeRole.GATEWAY);
-        String ownNode = OwnNodeId.of(host.peerId()).node().toString();
+        String ownNode = KeyDerivedNodeId.of(host.peerId()).node().toString();
         return Stream.concat(
                         settings.publicAddresses().stream()
                                 .filter(address -> hasGateway || !(address instanceof PublicAddress.Api)),

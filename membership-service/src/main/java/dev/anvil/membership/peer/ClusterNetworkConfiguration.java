@@ -46,8 +46,8 @@ class ClusterNetworkConfiguration {
     }
 
     @Bean
-    OwnNodeId ownNodeId(HostKey key) {
-        return OwnNodeId.of(key.peerId());
+    KeyDerivedNodeId ownNodeId(HostKey key) {
+        return KeyDerivedNodeId.of(key.peerId());
     }
 
     @Bean(initMethod = "start")

@@ -2,7 +2,7 @@ package dev.anvil.membership.rpc;
 
 import dev.anvil.membership.peer.ClusterGossip;
 import dev.anvil.membership.peer.ClusterProtoConverter;
-import dev.anvil.membership.peer.OwnNodeId;
+import dev.anvil.membership.peer.KeyDerivedNodeId;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.SilentNodeTimeouts;
 import dev.anvil.membership.view.ThreadSafeNodeRoster;
@@ -58,7 +58,8 @@ class MembershipConfiguration {
     }
 
     @Bean
-    SelfAnnouncementSupplier selfAnnouncement(MembershipSettings settings, OwnNodeId self, Environment environment) {
+    SelfAnnouncementSupplier selfAnnouncement(
+            MembershipSettings settings, KeyDerivedNodeId self, Environment environment) {
         NodeId node = self.node();
         // Resolved at startup, so that an invalid address is reported immediately.
         HostPort address = AdvertisedAddressResolver.of(

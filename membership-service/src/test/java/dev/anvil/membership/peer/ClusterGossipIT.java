@@ -189,7 +189,7 @@ class ClusterGossipIT {
         Participant second = new Participant(OURS, first.gossip.address());
         await(() -> first.upNodes() == 2 && second.upNodes() == 2);
         NodeId storage = NodeId.create();
-        String process = OwnNodeId.of(second.host.peerId()).node().toString();
+        String process = KeyDerivedNodeId.of(second.host.peerId()).node().toString();
         BiConsumer<String, Boolean> announceAndAwait = (address, unreachable) -> {
             ThreadSafeNodeRoster.Registration registration = second.roster.register();
             registration.announce(new Announcement(storage, NodeRole.STORAGE, address, "", List.of(), process, ""));

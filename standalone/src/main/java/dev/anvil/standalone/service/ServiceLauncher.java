@@ -6,7 +6,7 @@ import dev.anvil.gateway.http.ReadinessCondition;
 import dev.anvil.gateway.http.oneport.InterNodeRelayTarget;
 import dev.anvil.gc.GcWorkerApplication;
 import dev.anvil.membership.MembershipApplication;
-import dev.anvil.membership.peer.OwnNodeId;
+import dev.anvil.membership.peer.KeyDerivedNodeId;
 import dev.anvil.metadata.MetadataApplication;
 import dev.anvil.metadata.peer.MembershipRegistration;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
@@ -367,7 +367,7 @@ public final class ServiceLauncher implements AutoCloseable {
         RunningService membership = running.get(MEMBERSHIP);
         return membership == null
                 ? ""
-                : membership.context().getBean(OwnNodeId.class).node().toString();
+                : membership.context().getBean(KeyDerivedNodeId.class).node().toString();
     }
 
     private HostPort localAddress(String name) {

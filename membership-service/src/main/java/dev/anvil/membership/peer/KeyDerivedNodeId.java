@@ -5,8 +5,8 @@ import dev.anvil.model.NodeId;
 import java.util.UUID;
 
 /** The node id of this member, which is derived from its key. */
-public record OwnNodeId(NodeId node) {
-    static OwnNodeId of(PeerId peer) {
-        return new OwnNodeId(new NodeId(UUID.nameUUIDFromBytes(peer.bytes())));
+public record KeyDerivedNodeId(NodeId node) {
+    static KeyDerivedNodeId of(PeerId peer) {
+        return new KeyDerivedNodeId(new NodeId(UUID.nameUUIDFromBytes(peer.bytes())));
     }
 }

@@ -22,8 +22,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @EnableConfigurationProperties(DrainSettings.class)
-final class DrainScheduler {
-    private static final Logger LOG = LoggerFactory.getLogger(DrainScheduler.class);
+final class DrainTaskRequester {
+    private static final Logger LOG = LoggerFactory.getLogger(DrainTaskRequester.class);
 
     private final Supplier<Set<DriveId>> draining;
     private final DrainTaskCreator tasks;
@@ -31,7 +31,7 @@ final class DrainScheduler {
     private final InstantSource clock;
     private final Map<DriveId, Instant> due = new HashMap<>();
 
-    DrainScheduler(
+    DrainTaskRequester(
             Supplier<Set<DriveId>> drainingDrives,
             DrainTaskCreator tasks,
             DrainSettings settings,

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class DrainSchedulerTest {
+class DrainTaskRequesterTest {
     private final Set<DriveId> draining = new HashSet<>();
     private final List<DriveId> requested = new ArrayList<>();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private boolean unavailable;
-    private final DrainScheduler schedule = new DrainScheduler(
+    private final DrainTaskRequester schedule = new DrainTaskRequester(
             () -> draining,
             drive -> {
                 if (unavailable) {

@@ -10,27 +10,27 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param sentences one for each of the first statements; empty if the document is not known
  */
-public record PolicySummary(String name, List<String> sentences) {
+public record PolicyInWords(String name, List<String> sentences) {
     private static final int MAX_STATEMENTS = 4;
     private static final int MAX_ITEMS = 3;
 
-    public PolicySummary {
+    public PolicyInWords {
         sentences = List.copyOf(sentences);
     }
 
-    static PolicySummary of(String name, String document) {
+    static PolicyInWords of(String name, String document) {
         JsonNode policy = JsonMapper.shared().readTree(document);
         List<JsonNode> statements = items(policy.path("Statement")).toList();
         Stream<String> more = Stream.of("And " + (statements.size() - MAX_STATEMENTS) + " more")
                 .filter(_ -> statements.size() > MAX_STATEMENTS);
-        return new PolicySummary(
+        return new PolicyInWords(
                 name,
                 FolderPermission.recognise(policy)
                         .map(grant -> List.of("May " + grant.text()))
                         .orElseGet(() -> Stream.concat(
                                         statements.stream()
                                                 .limit(MAX_STATEMENTS)
-                                                .map(PolicySummary::sentence),
+                                                .map(PolicyInWords::sentence),
                                         more)
                                 .toList()));
     }

@@ -4,7 +4,7 @@ import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
 
 /** The name of a replicated bucket, for the log, and the bucket to which its versions are copied. */
-public record ReplicationSourceAndTarget(String name, ReplicationTarget target) {
+public record NamedReplicationTarget(String name, ReplicationTarget target) {
     public static String describe(String bucket, UnreplicatedVersion version) {
         return "version " + version.version() + " of " + bucket + "/" + version.key();
     }
