@@ -43,11 +43,12 @@ public final class ClientConnectionActivity {
         socketWrapper = wrapper;
     }
 
-    /** Returns whether a response waits for a client that does not read, outside of an admitted request. */
-    boolean hasUnreadResponse() {
+    /** Returns whether a request that was not admitted waits for its client to read the response or to send the body. */
+    boolean isStalled() {
         NioSocketWrapper wrapper = socketWrapper;
         return wrapper != null
-                && wrapper.interestOpsHas(SelectionKey.OP_WRITE)
+                && (wrapper.interestOpsHas(SelectionKey.OP_WRITE)
+                        || (state == State.PROCESSING && wrapper.interestOpsHas(SelectionKey.OP_READ)))
                 && state != State.ADMITTED
                 && !outputShutDown
                 && socket.isOpen();

@@ -53,7 +53,7 @@ public class ConnectionEvictingHttp11Protocol extends Http11NioProtocol {
             @Override
             protected void countUpOrAwaitConnection() throws InterruptedException {
                 while (isRunning() && !isPaused() && isFull()) {
-                    connectionLimiter.closeOldestUnread();
+                    connectionLimiter.closeOldestStalled();
                     Thread.sleep(FULL_CHECK_MILLIS);
                 }
                 super.countUpOrAwaitConnection();

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the connections of one port. If there are too many, a new one replaces the one that has been idle for the
- * longest time, or else the one with the oldest response that is not read, or else the one with the oldest incomplete
- * request head. Clients that send a byte now and then, or that do not read, therefore cannot block the port.
+ * longest time, or else the oldest one whose response is not read or whose body does not arrive, or else the one with
+ * the oldest incomplete request head.
+ * Clients that send a byte now and then, or that do not read, therefore cannot block the port.
  */
 final class HttpConnectionLimiter {
     /** At most a quarter of the connections may have an incomplete head, because each occupies a buffer in the heap. */
@@ -30,7 +31,7 @@ final class HttpConnectionLimiter {
                 @Nullable ClientConnectionActivity idle = oldest(EnumSet.of(State.IDLE));
                 if (idle != null) {
                     idle.shutdownInput();
-                } else if (!closeOldestUnread()) {
+                } else if (!closeOldestStalled()) {
                     shutdownInput(oldest(WITHOUT_REQUEST));
                 }
             }
@@ -38,13 +39,13 @@ final class HttpConnectionLimiter {
         connections.put(socket, new ClientConnectionActivity(socket));
     }
 
-    /** Returns whether there was a connection whose response is not read. */
-    boolean closeOldestUnread() {
-        @Nullable ClientConnectionActivity unread = oldest(ClientConnectionActivity::hasUnreadResponse);
-        if (unread != null) {
-            unread.shutdown(true);
+    /** Returns whether there was a connection whose response is not read, or whose body does not arrive. */
+    boolean closeOldestStalled() {
+        @Nullable ClientConnectionActivity stalled = oldest(ClientConnectionActivity::isStalled);
+        if (stalled != null) {
+            stalled.shutdown(true);
         }
-        return unread != null;
+        return stalled != null;
     }
 
     private static void shutdownInput(@Nullable ClientConnectionActivity connection) {

@@ -3,6 +3,7 @@ package dev.anvil.runtime.http;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.OutputStream;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -71,6 +72,20 @@ class ConnectionEvictingHttp11ProtocolTest {
 
     private final class Pages extends HttpServlet {
         @Override
+        protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
+            if (request.getRequestURI().equals("/admitted")) {
+                ConnectionActivityValve.markAdmitted(request);
+            }
+            largeRequests.release();
+            try {
+                respond.await();
+            } catch (InterruptedException e) {
+                throw new IOException(e);
+            }
+            request.getInputStream().transferTo(OutputStream.nullOutputStream());
+        }
+
+        @Override
         protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
             if (request.getRequestURI().equals("/small")) {
                 return;
@@ -104,6 +119,22 @@ class ConnectionEvictingHttp11ProtocolTest {
 
         assertThat(reader(send(get("/small"))).readLine()).startsWith("HTTP/1.1 200");
         assertThat(download.getInputStream().readNBytes(LARGE_BYTES).length).isEqualTo(LARGE_BYTES);
+    }
+
+    @Test
+    void bodiesThatDoNotArriveMakeRoomForNewConnectionsUnlessTheyWereAdmitted() throws Exception {
+        String post = "POST %s HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\na";
+        Socket upload = send(post.formatted("/admitted"));
+        largeRequests.acquire();
+        for (int i = 1; i < MAX_CONNECTIONS; i++) {
+            send(post.formatted("/form"));
+            largeRequests.acquire();
+        }
+        respond.countDown();
+
+        assertThat(reader(send(get("/small"))).readLine()).startsWith("HTTP/1.1 200");
+        upload.getOutputStream().write('b');
+        assertThat(reader(upload).readLine()).startsWith("HTTP/1.1 200");
     }
 
     @Test
