@@ -10,13 +10,13 @@ public final class ConsoleRequestFilter {
 
     private ConsoleRequestFilter() {}
 
-    /** Changes and failures are never omitted, because any client can claim to be the console. */
+    /** Changes, failures and reads of content are never omitted, because any client can claim to be the console. */
     public static boolean omits(@Nullable String userAgent, String operation, int status) {
         if (userAgent == null || !userAgent.startsWith(ConsoleUserAgent.PREFIX)) {
             return false;
         }
         // A setting that is off has the status 404, and DescribeBucket asks for the permissions of the person.
         boolean expected = status < 400 || status == 404 || (status == 403 && operation.equals("DescribeBucket"));
-        return expected && READS.stream().anyMatch(operation::startsWith);
+        return expected && !operation.equals("GetObject") && READS.stream().anyMatch(operation::startsWith);
     }
 }

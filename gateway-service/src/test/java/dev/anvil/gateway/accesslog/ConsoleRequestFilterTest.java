@@ -11,6 +11,7 @@ class ConsoleRequestFilterTest {
         "anvil-console aws-sdk-java/2, ListObjectsV2, 200, true",
         "anvil-console aws-sdk-java/2, GetBucketCors, 404, true",
         "anvil-console grpc-java-netty/1, DescribeBucket, 403, true",
+        "anvil-console aws-sdk-java/2, GetObject, 200, false",
         "anvil-console aws-sdk-java/2, GetObject, 403, false",
         "anvil-console aws-sdk-java/2, GetObject, 503, false",
         "anvil-console aws-sdk-java/2, DeleteObject, 204, false",
