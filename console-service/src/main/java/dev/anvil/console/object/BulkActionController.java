@@ -97,10 +97,9 @@ final class BulkActionController {
         if (keys.isEmpty()) {
             return new Deletion(List.of(), List.of(), List.of());
         }
-        DeleteObjectsResponse response = client.deleteObjects(request -> request.bucket(bucket)
-                .delete(delete -> delete.objects(keys.stream()
+        DeleteObjectsResponse response = ObjectDeleter.delete(client, bucket, keys.stream()
                         .map(key -> ObjectIdentifier.builder().key(key).build())
-                        .toList())));
+                        .toList());
         List<String> problems = response.errors().stream()
                 .map(error -> error.key() + ": " + error.message())
                 .toList();
@@ -125,14 +124,12 @@ final class BulkActionController {
             throw new ProblemException(
                     HttpStatus.BAD_REQUEST, "Nothing to restore", "The bucket had no versions when this was deleted.");
         }
-        DeleteObjectsResponse response = s3.as(session)
-                .deleteObjects(request -> request.bucket(bucket)
-                        .delete(delete -> delete.objects(restoration.deleted().stream()
+        DeleteObjectsResponse response = ObjectDeleter.delete(s3.as(session), bucket, restoration.deleted().stream()
                                 .map(object -> ObjectIdentifier.builder()
                                         .key(object.key())
                                         .versionId(object.marker())
                                         .build())
-                                .toList())));
+                                .toList());
         return new Deletion(
                 List.of(),
                 response.errors().stream()

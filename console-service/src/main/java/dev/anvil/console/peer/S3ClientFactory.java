@@ -1,5 +1,9 @@
 package dev.anvil.console.peer;
 
+import software.amazon.awssdk.awscore.AwsRequest;
+import software.amazon.awssdk.services.s3.model.EncodingType;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectVersionsRequest;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.console.session.Credentials;
 import dev.anvil.model.PointInTime;
@@ -89,7 +93,16 @@ public final class S3ClientFactory {
                 settings.putHeader("x-anvil-at", point.toString());
             }
             return operation.apply((T)
-                    request.toBuilder().overrideConfiguration(settings.build()).build());
+                    withEncodedKeys(request).overrideConfiguration(settings.build()).build());
+        }
+
+        /** XML cannot represent all keys, so a single file could make its folder unreadable. The SDK decodes them. */
+        private static AwsRequest.Builder withEncodedKeys(S3Request request) {
+            return switch (request) {
+                case ListObjectsV2Request list -> list.toBuilder().encodingType(EncodingType.URL);
+                case ListObjectVersionsRequest list -> list.toBuilder().encodingType(EncodingType.URL);
+                default -> request.toBuilder();
+            };
         }
     }
 }
