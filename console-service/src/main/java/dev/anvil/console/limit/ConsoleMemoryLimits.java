@@ -11,7 +11,7 @@ import jakarta.servlet.http.HttpServletRequest;
  *
  * @param connections buffers of connections, with their requests and small forms
  * @param forms the content of large forms
- * @param previews the beginnings of files, and the pages that show them
+ * @param previews the beginnings of files, large listings and settings, and the pages that show them
  * @param transfers uploads, downloads and zip files
  * @param sessions access tokens of signed-in people
  * @param roles their administrative roles

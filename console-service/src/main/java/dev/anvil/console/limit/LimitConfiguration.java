@@ -4,6 +4,7 @@ import dev.anvil.runtime.http.ConnectionEvictingHttp11Protocol;
 import dev.anvil.runtime.memory.MemoryBudget;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import org.apache.catalina.connector.Connector;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -14,12 +15,17 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.handler.MappedInterceptor;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(TrustedProxySettings.class)
 class LimitConfiguration {
     /** A connection with a request: Tomcat's buffers, a small form with its text, and the thread. */
     private static final int CONNECTION_BYTES = 160 << 10;
+
+    /** The largest document of a setting as XML, as objects and as JSON. Each page reads all settings. */
+    private static final int SETTINGS_BYTES = 8 << 20;
 
     @Bean
     @ConditionalOnMissingBean
@@ -47,6 +53,17 @@ class LimitConfiguration {
         if (!connector.setProperty("maxConnections", String.valueOf(connections))) {
             throw new IllegalStateException("this version of Tomcat does not support the setting maxConnections");
         }
+    }
+
+    @Bean
+    static MappedInterceptor settingsMemoryReservation(ConsoleMemoryLimits memory) {
+        return new MappedInterceptor(new String[] {"/buckets/*/settings/**"}, new HandlerInterceptor() {
+            @Override
+            public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
+                memory.previews().reservePage(request, SETTINGS_BYTES);
+                return true;
+            }
+        });
     }
 
     @Bean

@@ -18,9 +18,13 @@ public final class RequestMemoryLimiter {
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);
     private static final int UNIT_BYTES = 1 << 10;
 
+    /** Waiting requests occupy connections, of which some must remain for other pages. */
+    static final int MAX_WAITING = 16;
+
     private final String attribute;
     private final int limit;
     private final Semaphore free;
+    private final Semaphore waiting = new Semaphore(MAX_WAITING);
 
     RequestMemoryLimiter(MemoryAccount account) {
         this.attribute = RequestMemoryLimiter.class.getName() + "." + account.name();
@@ -42,6 +46,9 @@ public final class RequestMemoryLimiter {
      */
     public boolean tryReserve(HttpServletRequest request, long bytes) {
         int units = Math.min(limit, units(bytes));
+        if (!waiting.tryAcquire()) {
+            return false;
+        }
         try {
             if (!free.tryAcquire(units, MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 return false;
@@ -49,6 +56,8 @@ public final class RequestMemoryLimiter {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
+        } finally {
+            waiting.release();
         }
         if (request.getAttribute(attribute) instanceof AtomicInteger reserved) {
             reserved.addAndGet(units);
@@ -56,6 +65,14 @@ public final class RequestMemoryLimiter {
             request.setAttribute(attribute, new AtomicInteger(units));
         }
         return true;
+    }
+
+    /** Reserves memory for a page, or refuses the request. */
+    public void reservePage(HttpServletRequest request, long bytes) {
+        if (!tryReserve(request, bytes)) {
+            throw new ResponseStatusException(
+                    HttpStatus.SERVICE_UNAVAILABLE, "The console is busy. Try again in a moment.");
+        }
     }
 
     /** Reserves memory for a transfer, which may then be slow, or refuses the request. */

@@ -97,7 +97,10 @@ final class BulkActionController {
         if (keys.isEmpty()) {
             return new Deletion(List.of(), List.of(), List.of());
         }
-        DeleteObjectsResponse response = ObjectDeleter.delete(client, bucket, keys.stream()
+        DeleteObjectsResponse response = ObjectDeleter.delete(
+                client,
+                bucket,
+                keys.stream()
                         .map(key -> ObjectIdentifier.builder().key(key).build())
                         .toList());
         List<String> problems = response.errors().stream()
@@ -124,12 +127,15 @@ final class BulkActionController {
             throw new ProblemException(
                     HttpStatus.BAD_REQUEST, "Nothing to restore", "The bucket had no versions when this was deleted.");
         }
-        DeleteObjectsResponse response = ObjectDeleter.delete(s3.as(session), bucket, restoration.deleted().stream()
-                                .map(object -> ObjectIdentifier.builder()
-                                        .key(object.key())
-                                        .versionId(object.marker())
-                                        .build())
-                                .toList());
+        DeleteObjectsResponse response = ObjectDeleter.delete(
+                s3.as(session),
+                bucket,
+                restoration.deleted().stream()
+                        .map(object -> ObjectIdentifier.builder()
+                                .key(object.key())
+                                .versionId(object.marker())
+                                .build())
+                        .toList());
         return new Deletion(
                 List.of(),
                 response.errors().stream()

@@ -153,14 +153,12 @@ final class FolderListingController {
     }
 
     private void reservePage(HttpServletRequest request) {
-        if (!memory.previews().tryReserve(request, PAGE_MEMORY_BYTES)) {
-            throw new ProblemException(HttpStatus.SERVICE_UNAVAILABLE, "The console is busy", "Try again in a moment.");
-        }
+        memory.previews().reservePage(request, PAGE_MEMORY_BYTES);
     }
 
     private void list(
             FolderQuery query, String after, ConsoleSession session, HttpServletRequest request, Model model) {
-        if (query.isSearch()) {
+        if (query.isSearch() || query.deleted() || query.order() != SortOrder.NAME) {
             reservePage(request);
         }
         model.addAttribute("folder", query.folder());

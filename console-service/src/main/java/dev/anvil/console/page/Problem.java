@@ -6,6 +6,7 @@ import java.util.Set;
 import org.apache.tomcat.util.http.InvalidParameterException;
 import org.springframework.beans.TypeMismatchException;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.util.StringUtils;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkClientException;
@@ -27,6 +28,8 @@ public record Problem(HttpStatus status, String title, String explanation) {
                         HttpStatus.BAD_REQUEST,
                         "The address is not valid",
                         "It contains characters that cannot be decoded. It may be mistyped.");
+            case HttpMessageNotReadableException _ ->
+                new Problem(HttpStatus.BAD_REQUEST, "The request is incomplete", "Reload the page and try again.");
             case TypeMismatchException invalid ->
                 new Problem(
                         HttpStatus.BAD_REQUEST,

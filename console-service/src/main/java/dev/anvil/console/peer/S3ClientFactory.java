@@ -1,9 +1,5 @@
 package dev.anvil.console.peer;
 
-import software.amazon.awssdk.awscore.AwsRequest;
-import software.amazon.awssdk.services.s3.model.EncodingType;
-import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
-import software.amazon.awssdk.services.s3.model.ListObjectVersionsRequest;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.console.session.Credentials;
 import dev.anvil.model.PointInTime;
@@ -16,10 +12,14 @@ import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.AwsRequest;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.services.s3.DelegatingS3Client;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
+import software.amazon.awssdk.services.s3.model.ListObjectVersionsRequest;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.S3Request;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
@@ -92,8 +92,9 @@ public final class S3ClientFactory {
             if (point != null) {
                 settings.putHeader("x-anvil-at", point.toString());
             }
-            return operation.apply((T)
-                    withEncodedKeys(request).overrideConfiguration(settings.build()).build());
+            return operation.apply((T) withEncodedKeys(request)
+                    .overrideConfiguration(settings.build())
+                    .build());
         }
 
         /** XML cannot represent all keys, so a single file could make its folder unreadable. The SDK decodes them. */

@@ -65,7 +65,7 @@ final class IdentityProviderSignInController {
         }
         try (OpenIdClient client = new OpenIdClient(chosen.get(), CaFile.context(null))) {
             BrowserSignIn signIn = client.begin(callback());
-            String name = URLEncoder.encode(provider, StandardCharsets.UTF_8);
+            String name = nameInCookie(chosen.get());
             COOKIE.set(
                     String.join(".", signIn.state(), signIn.verifier(), SessionCookies.browser(request), name),
                     TIMEOUT,
@@ -89,7 +89,9 @@ final class IdentityProviderSignInController {
         COOKIE.deleteIfAmbiguous(request, response);
         Optional<SignInProvider> provider = parts.length < 4
                 ? Optional.empty()
-                : find(java.net.URLDecoder.decode(parts[3], StandardCharsets.UTF_8));
+                : personSignIn.providers().stream()
+                        .filter(candidate -> nameInCookie(candidate).equals(parts[3]))
+                        .findFirst();
         String address = request.getRemoteAddr();
         if (provider.isEmpty() || code.isEmpty() || !attemptLimit.admits(address, "")) {
             return showProblem("The sign-in was not completed. Try again.", model, response);
@@ -171,6 +173,10 @@ final class IdentityProviderSignInController {
         return personSignIn.providers().stream()
                 .filter(candidate -> candidate.name().equals(name))
                 .findFirst();
+    }
+
+    private static String nameInCookie(SignInProvider provider) {
+        return URLEncoder.encode(provider.name(), StandardCharsets.UTF_8);
     }
 
     private static URI callback() {

@@ -8,6 +8,10 @@ import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.springframework.web.server.ResponseStatusException;
 
@@ -29,6 +33,23 @@ class RequestMemoryLimiterTest {
         memory.release(first);
         assertThat(account.usedBytes()).isZero();
         assertThat(memory.tryReserve(second, 4 * MIB)).isTrue();
+    }
+
+    @Test
+    void onlyFewRequestsWait() throws Exception {
+        memory.reserve(first, 10 * MIB);
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            CompletionService<Boolean> results = new ExecutorCompletionService<>(threads);
+            for (int i = 0; i <= RequestMemoryLimiter.MAX_WAITING; i++) {
+                var _ = results.submit(() -> memory.tryReserve(new TestRequest().request(), 1));
+            }
+
+            assertThat(results.take().get()).isFalse();
+            memory.release(first);
+            for (int i = 0; i < RequestMemoryLimiter.MAX_WAITING; i++) {
+                assertThat(results.take().get()).isTrue();
+            }
+        }
     }
 
     @Test

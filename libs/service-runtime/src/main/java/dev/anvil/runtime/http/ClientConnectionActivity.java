@@ -43,7 +43,7 @@ public final class ClientConnectionActivity {
         socketWrapper = wrapper;
     }
 
-    /** Returns whether a request that was not admitted waits for its client to read the response or to send the body. */
+    /** Returns whether a request that was not admitted waits for its client to read or to send. */
     boolean isStalled() {
         NioSocketWrapper wrapper = socketWrapper;
         return wrapper != null

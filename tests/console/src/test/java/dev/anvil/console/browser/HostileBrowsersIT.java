@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -144,6 +146,8 @@ class HostileBrowsersIT {
                 "POST /sign-in HTTP/1.1\r\nHost: HOST\r\nContent-Type: FORM\r\nContent-Length: 16000\r\n\r\na",
                 "POST /sign-in HTTP/1.1\r\nHost: HOST\r\nOrigin: http://HOST\r\nContent-Length: 9\r\n"
                         + "Content-Type: Application/X-Www-Form-Urlencoded\r\n\r\na",
+                "POST /buckets/files/delete HTTP/1.1\r\nHost: HOST\r\nOrigin: http://HOST\r\nCookie: SESSION\r\n"
+                        + "Content-Type: application/json\r\nContent-Length: 16000\r\n\r\n{",
                 "GET /sign-in HTTP/1.1\r\nHost: HOST\r\nX-Long: LONG",
                 "",
             })
@@ -151,6 +155,7 @@ class HostileBrowsersIT {
         byte[] bytes = sent.replace("HOST", console.address())
                 .replace("FORM", FORM)
                 .replace("LONG", "a".repeat(14_000))
+                .replace("SESSION", session)
                 .getBytes(ISO_8859_1);
         List<Socket> sockets = new ArrayList<>();
         try {
@@ -215,6 +220,63 @@ class HostileBrowsersIT {
                 assertThat(page.get()).isEqualTo(200);
             }
         }
+    }
+
+    @Test
+    void pagesOfLargeSettingsShareTheirMemory() throws Exception {
+        String path = "/buckets/files/settings/lifecycle";
+        String rules = IntStream.range(0, 1_000)
+                .mapToObj(i ->
+                        "{\"ID\":\"%d\",\"Status\":\"Enabled\",\"Filter\":{\"Prefix\":\"%d%s\"},\"Expiration\":{\"Days\":9}}"
+                                .formatted(i, i, "p".repeat(330)))
+                .collect(Collectors.joining(",", "json={\"Rules\":[", "]}"));
+        assertThat(send(person, "POST", path, FORM, rules.getBytes(UTF_8)).statusCode())
+                .isEqualTo(302);
+
+        try (ExecutorService attackers = Executors.newVirtualThreadPerTaskExecutor();
+                HttpClient attacker = client(ATTACKER)) {
+            List<Future<Integer>> pages = new ArrayList<>();
+            for (int i = 0; i < 60; i++) {
+                pages.add(attackers.submit(() -> get(attacker, path).statusCode()));
+            }
+            for (Future<Integer> page : pages) {
+                assertThat(page.get()).isIn(200, 503);
+            }
+        }
+        assertThat(get(person, path).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void keysThatXmlCannotRepresentAreListedAndDeleted() throws IOException, InterruptedException {
+        for (String key : List.of("odd/a%01b", "odd/sub%02/c", "odd/plain+%2B%2541")) {
+            assertThat(send(person, "PUT", "/buckets/files/uploads/whole?key=" + key, "text/plain", new byte[1])
+                            .statusCode())
+                    .isEqualTo(200);
+        }
+        assertThat(get(person, "/buckets/files?prefix=odd/").body()).contains("a%01b", "sub%02", "plain +%41");
+        assertThat(get(person, "/buckets/files/object?key=odd/a%01b").statusCode())
+                .isEqualTo(200);
+
+        HttpRequest deletion = HttpRequest.newBuilder(URI.create(console.url() + "/buckets/files/delete"))
+                .headers("Cookie", session, "Origin", console.url(), "Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"keys\":[\"odd/\"]}"))
+                .build();
+        assertThat(person.send(deletion, BodyHandlers.ofString()).body()).contains("\"problems\":[]");
+        assertThat(get(person, "/buckets/files?prefix=odd/").body()).doesNotContain("a%01b", "sub%02", "plain +%41");
+    }
+
+    /** An internal error would write a stack trace into the log. */
+    @Test
+    void malformedCookieAndJsonAreErrorsOfTheClient() throws IOException, InterruptedException {
+        HttpRequest callback = HttpRequest.newBuilder(URI.create(console.url() + "/sign-in/callback"))
+                .header("Cookie", "anvil_console_sign_in=a.b.c.%")
+                .build();
+
+        assertThat(person.send(callback, BodyHandlers.discarding()).statusCode())
+                .isEqualTo(401);
+        assertThat(send(person, "POST", "/buckets/files/delete", "application/json", "{".getBytes(UTF_8))
+                        .statusCode())
+                .isEqualTo(400);
     }
 
     @Test
