@@ -68,13 +68,7 @@ public record ClusterHealthFinding(Level level, String title, String explanation
         if (findings.stream().noneMatch(finding -> finding.level() == Level.BAD)) {
             FailureTolerance.of(nodes)
                     .filter(tolerance -> tolerance.disks() == 0 || tolerance.missingDrives() > 0)
-                    .ifPresent(tolerance -> findings.add(new ClusterHealthFinding(
-                            Level.WARN,
-                            tolerance.disks() == 0
-                                    ? "The failure of one disk can lose files"
-                                    : "The redundancy is reduced",
-                            tolerance.limits(),
-                            "/admin/cluster")));
+                    .ifPresent(tolerance -> findings.add(redundancyFinding(tolerance, nodes)));
         }
         cluster.warnings()
                 .forEach(warning -> findings.add(
@@ -113,6 +107,27 @@ public record ClusterHealthFinding(Level level, String title, String explanation
         }
         findings.sort(Comparator.comparing(ClusterHealthFinding::level));
         return findings.stream().limit(MAX_SHOWN).toList();
+    }
+
+    /** Every installation begins on one disk, which is not a fault. With more disks, their owner expects redundancy. */
+    private static ClusterHealthFinding redundancyFinding(FailureTolerance tolerance, List<NodeInfo> nodes) {
+        long disks = nodes.stream()
+                .flatMap(node -> node.drives().stream())
+                .map(NodeInfo.Drive::disk)
+                .distinct()
+                .count();
+        if (disks == 1 && tolerance.missingDrives() == 0) {
+            return new ClusterHealthFinding(
+                    Level.INFO,
+                    "Anvil runs on a single disk",
+                    "If this disk fails, the files are lost. For important data, use several drives, each on a disk of its own.",
+                    "/admin/cluster");
+        }
+        return new ClusterHealthFinding(
+                Level.WARN,
+                tolerance.disks() == 0 ? "The failure of one disk can lose files" : "The redundancy is reduced",
+                tolerance.limits(),
+                "/admin/cluster");
     }
 
     private static void addDriveFindings(NodeInfo node, String risk, List<ClusterHealthFinding> findings) {

@@ -1,5 +1,6 @@
 package dev.anvil.console.object;
 
+import java.util.regex.Pattern;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.session.ConsoleSession;
@@ -20,6 +21,8 @@ import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 public record SharedLink(String url, Instant expires, int codeSize, String code) {
     /** The longest lifetime that S3 allows. */
     private static final int MAX_SECONDS = 604_800;
+
+    private static final Pattern LOOPBACK = Pattern.compile("https?://(localhost|127(\\.\\d+){3}|\\[::1])[:/]");
 
     static SharedLink create(
             S3ClientFactory s3,
@@ -50,6 +53,11 @@ public record SharedLink(String url, Instant expires, int codeSize, String code)
             expires = session.expires();
         }
         return new SharedLink(url, expires, code.size, path(code));
+    }
+
+    /** Returns whether the link has a loopback address, as it has after a plain {@code anvil up}. */
+    public boolean isLocal() {
+        return LOOPBACK.matcher(url).lookingAt();
     }
 
     private static String path(QrCode code) {

@@ -53,10 +53,17 @@ class ClusterHealthFindingTest {
     }
 
     @Test
-    void missingRedundancyIsAFinding() {
+    void singleDiskIsInformation() {
         assertThat(of(IDLE, RUNNING, storage("up", "up", 50)))
-                .extracting(finding -> finding.title() + ": " + finding.explanation())
-                .containsExactly("The failure of one disk can lose files: There is only one drive: add drives.");
+                .extracting(finding -> finding.level() + ": " + finding.title())
+                .containsExactly("INFO: Anvil runs on a single disk");
+    }
+
+    @Test
+    void missingRedundancyWithSeveralDisksIsAWarning() {
+        assertThat(of(IDLE, RUNNING, storage("up", "up", 50), storage("draining", "up", 50)))
+                .extracting(finding -> finding.level() + ": " + finding.title())
+                .containsExactly("WARN: The failure of one disk can lose files");
     }
 
     @Test

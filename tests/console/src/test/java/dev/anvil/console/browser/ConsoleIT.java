@@ -1240,7 +1240,7 @@ class ConsoleIT {
         link("Home").click();
         assertThat(page.getByText("The charts are not up to date")).isVisible();
         page.unroute("**/home/traffic?*");
-        assertThat(page.locator(".findings h2")).hasText("The failure of one disk can lose files");
+        assertThat(page.locator(".findings h2")).hasText("Anvil runs on a single disk");
         assertThat(page.locator(".changes li").first()).containsText("admin made posters public");
         assertThat(page.locator(".changes time").first()).hasText(Pattern.compile("just now|ago"));
         assertThat(page.locator(".halves a.name").first()).hasText("posters");
