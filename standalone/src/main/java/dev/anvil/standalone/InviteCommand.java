@@ -113,7 +113,7 @@ final class InviteCommand implements Callable<Integer> {
                     + address + " in its configuration");
         }
         System.err.println("The instance listens for this machine only. It restarts with the address " + address
-                + ", which takes a few seconds.");
+                + ", which takes a few seconds. Other machines then also reach its S3 port.");
         new RestartForRemoteAccess(folder).run(address);
     }
 

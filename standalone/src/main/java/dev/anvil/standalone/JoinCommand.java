@@ -78,13 +78,14 @@ final class JoinCommand implements Callable<Integer> {
                 unused.restore();
             }
         }
-        if (!noStart) {
-            start(folder, settings.drives());
-        }
         if (noStart) {
             System.out.println("The node is ready to be started with `" + InvokedCommandName.asTyped() + " up --data "
                     + folder + "`.");
+        } else {
+            start(folder, settings.drives());
         }
+        System.out.println("This node uses the database through " + cluster.get("METADATA_ADDRS")
+                + ", and refuses requests while that node is stopped.");
         return 0;
     }
 
@@ -121,7 +122,8 @@ final class JoinCommand implements Callable<Integer> {
                 Thread.sleep(POLL_INTERVAL_MILLIS);
                 nodes = server.administration().clusterView().nodes();
             }
-            System.out.println("This machine has joined the cluster, which now has " + nodes.size() + " nodes.");
+            System.out.println("This machine has joined the cluster, which now has " + nodes.size()
+                    + " nodes. Rebalancing of existing objects begins in a minute.");
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.anvil.standalone;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.client.ClientFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,10 @@ record NewNodeDataFolder(Path root, Set<Path> existing) {
         requireWritable(folder.root().toAbsolutePath());
         if (!Files.exists(folder.root())) {
             return new NewNodeDataFolder(folder.root(), Set.of());
+        }
+        if (Files.exists(folder.secrets())) {
+            throw new ClientFailure(folder + " already contains a node: start it with `" + InvokedCommandName.asTyped()
+                    + " up --data " + folder + "`, or give a new folder with --data DIR");
         }
         try (Stream<Path> files = Files.walk(folder.root())) {
             Set<Path> existing = new HashSet<>(files.toList());

@@ -12,6 +12,7 @@ import dev.anvil.client.DriveSpace;
 import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Rebalancing;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,10 +53,18 @@ final class InstanceStatusReader {
                 && env.get(InstanceVariableNames.ACCESS_KEY_ID).isPresent();
         Optional<ClusterInfo> view = Optional.empty();
         Optional<Rebalancing> rebalancing = Optional.empty();
+        String state = READY;
         if (hasView) {
             try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
                 view = fetch(server.administration()::clusterView);
-                rebalancing = view.flatMap(_ -> fetch(server.administration()::rebalancing));
+                try {
+                    rebalancing = view.map(_ -> server.administration().rebalancing());
+                } catch (StatusRuntimeException e) {
+                    // The view comes from gossip, whereas this call needs the catalogue, as all objects do.
+                    if (e.getStatus().getCode() == Status.Code.UNAVAILABLE) {
+                        state = "refusing requests: the metadata service or its database does not answer";
+                    }
+                }
             }
         }
         List<InstanceStatus.Drive> drives =
@@ -64,7 +73,7 @@ final class InstanceStatusReader {
                 InstanceHealth.fetch(env.get(InstanceVariableNames.MANAGEMENT).orElse(""));
         return new InstanceStatus(
                 true,
-                view.isPresent() || !hasView ? READY : "not responding",
+                view.isPresent() || !hasView ? state : "not responding",
                 pid.getAsLong(),
                 folder.toString(),
                 env.get(InstanceVariableNames.ENDPOINT).orElse(""),

@@ -1,6 +1,5 @@
 package dev.anvil.console.object;
 
-import java.util.regex.Pattern;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.session.ConsoleSession;
@@ -8,6 +7,7 @@ import io.nayuki.qrcodegen.QrCode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.regex.Pattern;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpStatus;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;

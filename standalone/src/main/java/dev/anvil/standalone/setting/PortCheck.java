@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Checks ports before anything starts, so that the error message names the option instead of containing a stack trace.
@@ -65,9 +67,22 @@ public final class PortCheck {
         return String.valueOf(problem.getMessage()).contains("in use");
     }
 
+    /** A listener at any address of the machine occupies the port for the wildcard address. */
     private static boolean isListening(HostPort address) {
+        try {
+            InetAddress host = InetAddress.getByName(address.host());
+            Stream<InetAddress> hosts = host.isAnyLocalAddress()
+                    ? NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)
+                    : Stream.of(host);
+            return hosts.anyMatch(each -> accepts(new InetSocketAddress(each, address.port())));
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private static boolean accepts(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address.host(), address.port()), RETRY_MILLIS);
+            socket.connect(address, RETRY_MILLIS);
             return true;
         } catch (IOException _) {
             return false;

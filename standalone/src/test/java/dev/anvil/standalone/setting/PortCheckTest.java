@@ -12,6 +12,18 @@ import org.junit.jupiter.api.Test;
 
 class PortCheckTest {
     @Test
+    void doesNotWaitForAPortWithAListenerAtOneOfTheAddresses() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            HostPort everyAddress = new HostPort("0.0.0.0", server.getLocalPort());
+
+            assertThatThrownBy(() -> PortCheck.free("--api", everyAddress, message -> {
+                        throw new IllegalStateException(message);
+                    }))
+                    .hasMessageContaining("port " + server.getLocalPort() + " is already in use");
+        }
+    }
+
+    @Test
     void saysThatItWaitsForThePortOfAClosedConnection() throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         HostPort address;

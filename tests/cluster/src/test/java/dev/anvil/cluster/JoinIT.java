@@ -65,7 +65,12 @@ class JoinIT {
                 assertThat(Path.of(data(1))).doesNotExist();
 
                 machines.protect(1, PORTS);
-                anvil(machines, 1, "join", invitation.group(1)).succeeded();
+                assertThat(anvil(machines, 1, "join", invitation.group(1))
+                                .succeeded()
+                                .output())
+                        .contains("uses the database through " + machines.address(0));
+                assertThat(anvil(machines, 1, "join", invitation.group(1)).output())
+                        .contains("already contains a node");
                 anvil(machines, 1, "object", "get", "shared/object", copy.toString())
                         .succeeded();
                 assertThat(copy).hasSameBinaryContentAs(object);
@@ -74,6 +79,11 @@ class JoinIT {
                 anvil(machines, 0, "object", "get", "shared/second", copy.toString())
                         .succeeded();
                 assertThat(copy).hasSameBinaryContentAs(object);
+
+                anvil(machines, 0, "down").succeeded();
+                Tool.Outcome alone = anvil(machines, 1, "status");
+                assertThat(alone.output()).contains("refusing requests: the metadata service");
+                assertThat(alone.status()).isEqualTo(1);
             } finally {
                 anvil(machines, 1, "down");
                 anvil(machines, 0, "down");
