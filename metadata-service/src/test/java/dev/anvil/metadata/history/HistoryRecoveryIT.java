@@ -26,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.springframework.dao.DataAccessException;
  * is applied in sets, and the merge, whose target has versioning, row by row.
  */
 @Timeout(300)
+@Tag("processes")
 class HistoryRecoveryIT {
     /** One page of a listing, and so one statement, has all of them. */
     private static final int KEYS = 600;

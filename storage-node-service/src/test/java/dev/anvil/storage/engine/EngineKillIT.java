@@ -19,10 +19,12 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a process that writes to a real drive with SIGKILL, several times. */
+@Tag("processes")
 class EngineKillIT {
     private static final int KILLS = 4;
     private static final int LINES_BEFORE_KILL = 3_000;

@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fills the heap of another process until it does nothing but collect garbage. */
+@Tag("processes")
 class GarbageCollectionWatchdogTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
