@@ -9,6 +9,7 @@ import dev.anvil.client.DriveSpace;
 import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.TrafficStatistics;
+import dev.anvil.client.history.BucketHistory;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.GatewaySettings;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -35,8 +37,11 @@ final class AdminDashboardController {
     private final InstantSource clock;
     private final GatewaySettings settings;
 
-    /** A bucket on the start page. Its usage is null if the person may not list the files. */
-    public record RecentBucket(String name, @Nullable BucketUsageAndPermissions usage) {}
+    /**
+     * A bucket on the start page. Its usage is null if the person may not list the files. That of a branch counts only
+     * what was written in it.
+     */
+    public record RecentBucket(String name, @Nullable BucketUsageAndPermissions usage, boolean isBranch) {}
 
     /** The sums of the last minutes. */
     public record RecentTraffic(long requests, long failures, long sentBytes, long receivedBytes) {
@@ -107,13 +112,19 @@ final class AdminDashboardController {
                                         first.contains(bucket.name()) ? first.indexOf(bucket.name()) : MAX_ROWS)
                                 .thenComparing(BucketEntry::created, Comparator.reverseOrder()))
                         .limit(MAX_ROWS)
-                        .map(bucket -> new RecentBucket(
-                                bucket.name(),
-                                EmptyIfAccessDenied.get(() -> buckets.describe(bucket.name(), ""))
-                                        .filter(usage -> usage.allows("object:list"))
-                                        .orElse(null)))
+                        .map(bucket -> recentBucket(session, bucket.name()))
                         .toList());
         return "admin/home-buckets :: buckets";
+    }
+
+    private RecentBucket recentBucket(ConsoleSession session, String name) {
+        Optional<BucketUsageAndPermissions> usage = EmptyIfAccessDenied.get(
+                        () -> client.buckets(session).describe(name, ""))
+                .filter(access -> access.allows("object:list"));
+        boolean isBranch = usage.flatMap(access -> client.historyOf(session, name, access))
+                .map(BucketHistory::branch)
+                .isPresent();
+        return new RecentBucket(name, usage.orElse(null), isBranch);
     }
 
     /** The points of the charts after a time in Unix seconds. */

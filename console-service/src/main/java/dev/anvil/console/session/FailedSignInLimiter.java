@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class FailedSignInLimiter {
     static final int PER_ADDRESS_AND_MINUTE = 20;
     static final int PER_NAME_AND_MINUTE = 100;
+    static final String REFUSAL = "Too many attempts from this address. Wait a minute, then try again.";
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final int MAX_NAME_CHARACTERS = 128;
@@ -33,17 +34,46 @@ final class FailedSignInLimiter {
                 options -> options.expireAfterWrite(MINUTE).ticker(ticker));
     }
 
-    /** @param name the access key or the name of the person; empty if the request has none */
-    boolean admits(String address, String name) {
-        int ofAddress = count(addressKey(address));
-        return ofAddress == 0 || (ofAddress < PER_ADDRESS_AND_MINUTE && count(nameKey(name)) < PER_NAME_AND_MINUTE);
+    /**
+     * An attempt counts as a failure of its address while it runs. Concurrent attempts therefore cannot exceed the
+     * limit, and cannot occupy all connections while an identity provider does not answer.
+     */
+    final class Attempt implements AutoCloseable {
+        private final AtomicInteger ofAddress;
+        private final String name;
+        private final boolean admitted;
+        private boolean failed;
+
+        private Attempt(AtomicInteger ofAddress, String name) {
+            this.ofAddress = ofAddress;
+            this.name = name;
+            int others = ofAddress.getAndIncrement();
+            this.admitted =
+                    others == 0 || (others < PER_ADDRESS_AND_MINUTE && count(nameKey(name)) < PER_NAME_AND_MINUTE);
+        }
+
+        boolean isAdmitted() {
+            return admitted;
+        }
+
+        void fail() {
+            failed = true;
+            if (!name.isEmpty()) {
+                counter(nameKey(name)).incrementAndGet();
+            }
+        }
+
+        @Override
+        public void close() {
+            if (!failed) {
+                ofAddress.decrementAndGet();
+            }
+        }
     }
 
-    void failed(String address, String name) {
-        increment(addressKey(address));
-        if (!name.isEmpty()) {
-            increment(nameKey(name));
-        }
+    /** @param name the access key or the name of the person; empty if the request has none */
+    Attempt begin(String address, String name) {
+        return new Attempt(counter(addressKey(address)), name);
     }
 
     private int count(String key) {
@@ -51,8 +81,8 @@ final class FailedSignInLimiter {
         return counter == null ? 0 : counter.get();
     }
 
-    private void increment(String key) {
-        int _ = failures.get(key, _ -> new AtomicInteger()).incrementAndGet();
+    private AtomicInteger counter(String key) {
+        return failures.get(key, _ -> new AtomicInteger());
     }
 
     private static String nameKey(String name) {

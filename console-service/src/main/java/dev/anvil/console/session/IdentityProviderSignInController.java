@@ -58,22 +58,28 @@ final class IdentityProviderSignInController {
             Model model,
             HttpServletRequest request,
             HttpServletResponse response) {
-        Optional<SignInProvider> chosen =
-                attemptLimit.admits(request.getRemoteAddr(), "") ? find(provider) : Optional.empty();
-        if (chosen.isEmpty()) {
-            return showProblem("This provider is not available. Wait a minute, then try again.", model, response);
+        try (FailedSignInLimiter.Attempt attempt = attemptLimit.begin(request.getRemoteAddr(), "")) {
+            Optional<SignInProvider> chosen = attempt.isAdmitted() ? find(provider) : Optional.empty();
+            if (chosen.isEmpty()) {
+                return showProblem("This provider is not available. Wait a minute, then try again.", model, response);
+            }
+            return redirectTo(chosen.get(), request, response);
+        } catch (ClientFailure e) {
+            return showProblem("The provider cannot be reached: " + e.getMessage(), model, response);
         }
-        try (OpenIdClient client = new OpenIdClient(chosen.get(), CaFile.context(null))) {
+    }
+
+    private static String redirectTo(
+            SignInProvider provider, HttpServletRequest request, HttpServletResponse response) {
+        try (OpenIdClient client = new OpenIdClient(provider, CaFile.context(null))) {
             BrowserSignIn signIn = client.begin(callback());
-            String name = nameInCookie(chosen.get());
+            String name = nameInCookie(provider);
             COOKIE.set(
                     String.join(".", signIn.state(), signIn.verifier(), SessionCookies.browser(request), name),
                     TIMEOUT,
                     request,
                     response);
             return "redirect:" + signIn.url();
-        } catch (ClientFailure e) {
-            return showProblem("The provider cannot be reached: " + e.getMessage(), model, response);
         }
     }
 
@@ -92,8 +98,7 @@ final class IdentityProviderSignInController {
                 : personSignIn.providers().stream()
                         .filter(candidate -> nameInCookie(candidate).equals(parts[3]))
                         .findFirst();
-        String address = request.getRemoteAddr();
-        if (provider.isEmpty() || code.isEmpty() || !attemptLimit.admits(address, "")) {
+        if (provider.isEmpty() || code.isEmpty()) {
             return showProblem("The sign-in was not completed. Try again.", model, response);
         }
         URI callback = callback();
@@ -101,11 +106,16 @@ final class IdentityProviderSignInController {
         if (!signIn.hasState(state)) {
             return showProblem("This browser has not begun this sign-in. Try again.", model, response);
         }
-        try (OpenIdClient client = new OpenIdClient(provider.get(), CaFile.context(null))) {
-            beginSession(personSignIn.exchange(client.redeem(signIn, code)), parts[2], request, response);
-        } catch (ClientFailure e) {
-            attemptLimit.failed(address, "");
-            return showProblem("The sign-in was refused: " + e.getMessage(), model, response);
+        try (FailedSignInLimiter.Attempt attempt = attemptLimit.begin(request.getRemoteAddr(), "")) {
+            if (!attempt.isAdmitted()) {
+                return showProblem(FailedSignInLimiter.REFUSAL, model, response);
+            }
+            try (OpenIdClient client = new OpenIdClient(provider.get(), CaFile.context(null))) {
+                beginSession(personSignIn.exchange(client.redeem(signIn, code)), parts[2], request, response);
+            } catch (ClientFailure e) {
+                attempt.fail();
+                return showProblem("The sign-in was refused: " + e.getMessage(), model, response);
+            }
         }
         // Browsers do not send the new cookie with a redirect that began at another site, but they do with a refresh.
         response.setHeader("Refresh", "0;url=/");
@@ -143,24 +153,25 @@ final class IdentityProviderSignInController {
             HttpServletRequest request,
             HttpServletResponse response) {
         String target = SignInController.localPath(to);
-        String address = request.getRemoteAddr();
         String problem;
-        if (attemptLimit.admits(address, name.strip())) {
-            try {
-                beginSession(
-                        personSignIn.exchange(name.strip(), password),
-                        SessionCookies.browser(request),
-                        request,
-                        response);
-                return "redirect:" + target;
-            } catch (SignInRefusedException e) {
-                attemptLimit.failed(address, name.strip());
-                problem = e.reason() + ".";
-            } catch (ClientFailure _) {
-                problem = "The store does not answer. Try again in a moment.";
+        try (FailedSignInLimiter.Attempt attempt = attemptLimit.begin(request.getRemoteAddr(), name.strip())) {
+            if (attempt.isAdmitted()) {
+                try {
+                    beginSession(
+                            personSignIn.exchange(name.strip(), password),
+                            SessionCookies.browser(request),
+                            request,
+                            response);
+                    return "redirect:" + target;
+                } catch (SignInRefusedException e) {
+                    attempt.fail();
+                    problem = e.reason() + ".";
+                } catch (ClientFailure _) {
+                    problem = "The store does not answer. Try again in a moment.";
+                }
+            } else {
+                problem = FailedSignInLimiter.REFUSAL;
             }
-        } else {
-            problem = "Too many attempts from this address. Wait a minute, then try again.";
         }
         response.setStatus(HttpStatus.UNAUTHORIZED.value());
         model.addAttribute("problem", problem);

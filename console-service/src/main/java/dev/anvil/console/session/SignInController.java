@@ -51,23 +51,23 @@ final class SignInController {
             HttpServletRequest request,
             HttpServletResponse response) {
         Credentials credentials = Credentials.of(accessKeyId.strip(), secretAccessKey.strip());
-        String address = request.getRemoteAddr();
-        if (!limit.admits(address, credentials.accessKeyId())) {
-            response.setStatus(HttpStatus.TOO_MANY_REQUESTS.value());
-            return showProblem(
-                    "Too many attempts from this address. Wait a minute, then try again.", accessKeyId, to, model);
-        }
-        if (accessKeyId.isBlank()
-                || secretAccessKey.isBlank()
-                || accessKeyId.length() + secretAccessKey.length() > MAX_CHARACTERS
-                || !check.accepts(credentials)) {
-            limit.failed(address, credentials.accessKeyId());
-            response.setStatus(HttpStatus.UNAUTHORIZED.value());
-            return showProblem(
-                    "The access key ID and the secret access key do not match. Check that you copied both completely.",
-                    accessKeyId,
-                    to,
-                    model);
+        try (FailedSignInLimiter.Attempt attempt = limit.begin(request.getRemoteAddr(), credentials.accessKeyId())) {
+            if (!attempt.isAdmitted()) {
+                response.setStatus(HttpStatus.TOO_MANY_REQUESTS.value());
+                return showProblem(FailedSignInLimiter.REFUSAL, accessKeyId, to, model);
+            }
+            if (accessKeyId.isBlank()
+                    || secretAccessKey.isBlank()
+                    || accessKeyId.length() + secretAccessKey.length() > MAX_CHARACTERS
+                    || !check.accepts(credentials)) {
+                attempt.fail();
+                response.setStatus(HttpStatus.UNAUTHORIZED.value());
+                return showProblem(
+                        "The access key ID and the secret access key do not match. Check that you copied both completely.",
+                        accessKeyId,
+                        to,
+                        model);
+            }
         }
         cookies.begin(credentials, request, response);
         return "redirect:" + localPath(to);
@@ -88,19 +88,20 @@ final class SignInController {
             Model model,
             HttpServletRequest request,
             HttpServletResponse response) {
-        String address = request.getRemoteAddr();
-        Optional<Credentials> credentials = limit.admits(address, "") ? links.redeem(key) : Optional.empty();
-        if (credentials.isEmpty()) {
-            limit.failed(address, "");
-            response.setStatus(HttpStatus.UNAUTHORIZED.value());
-            return showProblem(
-                    "This link has been used or has expired. Sign in with the access key that `anvil up` printed.",
-                    "",
-                    "/",
-                    model);
+        try (FailedSignInLimiter.Attempt attempt = limit.begin(request.getRemoteAddr(), "")) {
+            Optional<Credentials> credentials = attempt.isAdmitted() ? links.redeem(key) : Optional.empty();
+            if (credentials.isEmpty()) {
+                attempt.fail();
+                response.setStatus(HttpStatus.UNAUTHORIZED.value());
+                return showProblem(
+                        "This link has been used or has expired. Sign in with the access key that `anvil up` printed.",
+                        "",
+                        "/",
+                        model);
+            }
+            cookies.begin(credentials.get(), request, response);
+            return "redirect:/";
         }
-        cookies.begin(credentials.get(), request, response);
-        return "redirect:/";
     }
 
     @PostMapping("/sign-out")

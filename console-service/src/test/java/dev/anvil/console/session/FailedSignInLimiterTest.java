@@ -6,6 +6,8 @@ import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FailedSignInLimiterTest {
@@ -18,19 +20,39 @@ class FailedSignInLimiterTest {
 
     private void fail(String address, String name, int times) {
         for (int i = 0; i < times; i++) {
-            limiter.failed(address, name);
+            try (FailedSignInLimiter.Attempt attempt = limiter.begin(address, name)) {
+                attempt.fail();
+            }
         }
+    }
+
+    private boolean admits(String address, String name) {
+        try (FailedSignInLimiter.Attempt attempt = limiter.begin(address, name)) {
+            return attempt.isAdmitted();
+        }
+    }
+
+    @Test
+    void attemptsCountWhileTheyRun() {
+        List<FailedSignInLimiter.Attempt> running = Stream.generate(() -> limiter.begin(ATTACKER, "carla"))
+                .limit(FailedSignInLimiter.PER_ADDRESS_AND_MINUTE)
+                .toList();
+        assertThat(running).allMatch(FailedSignInLimiter.Attempt::isAdmitted);
+        assertThat(admits(ATTACKER, "carla")).isFalse();
+        assertThat(admits(OTHER, "carla")).isTrue();
+        running.getFirst().close();
+        assertThat(admits(ATTACKER, "carla")).isTrue();
     }
 
     @Test
     void anAddressIsRefusedForAMinute() {
         fail(ATTACKER, "AKIA1", FailedSignInLimiter.PER_ADDRESS_AND_MINUTE - 1);
-        assertThat(limiter.admits(ATTACKER, "AKIA1")).isTrue();
+        assertThat(admits(ATTACKER, "AKIA1")).isTrue();
         fail(ATTACKER, "AKIA1", 1);
-        assertThat(limiter.admits(ATTACKER, "AKIA1")).isFalse();
-        assertThat(limiter.admits(ATTACKER, "AKIA2")).isFalse();
+        assertThat(admits(ATTACKER, "AKIA1")).isFalse();
+        assertThat(admits(ATTACKER, "AKIA2")).isFalse();
         nanos += Duration.ofSeconds(61).toNanos();
-        assertThat(limiter.admits(ATTACKER, "AKIA1")).isTrue();
+        assertThat(admits(ATTACKER, "AKIA1")).isTrue();
     }
 
     @Test
@@ -38,8 +60,8 @@ class FailedSignInLimiterTest {
         for (int address = 0; address < FailedSignInLimiter.PER_NAME_AND_MINUTE; address++) {
             fail("203.0.113." + address, "AKIA1", 1);
         }
-        assertThat(limiter.admits("203.0.113.1", "AKIA1")).isFalse();
-        assertThat(limiter.admits("203.0.113.1", "AKIA2")).isTrue();
+        assertThat(admits("203.0.113.1", "AKIA1")).isFalse();
+        assertThat(admits("203.0.113.1", "AKIA2")).isTrue();
     }
 
     @Test
@@ -48,7 +70,7 @@ class FailedSignInLimiterTest {
             fail("10.0." + address / 256 + "." + address % 256, "AKIA1", 1);
         }
         fail(ATTACKER, "AKIA1", 1_000);
-        assertThat(limiter.admits(OTHER, "AKIA1")).isTrue();
+        assertThat(admits(OTHER, "AKIA1")).isTrue();
     }
 
     @Test
@@ -56,8 +78,8 @@ class FailedSignInLimiterTest {
         for (int i = 0; i < FailedSignInLimiter.PER_ADDRESS_AND_MINUTE; i++) {
             fail("2001:db8:1:2::" + Integer.toHexString(i), "AKIA" + i, 1);
         }
-        assertThat(limiter.admits("2001:db8:1:2:ffff::1", "AKIA")).isFalse();
-        assertThat(limiter.admits("2001:db8:1:3::1", "AKIA")).isTrue();
+        assertThat(admits("2001:db8:1:2:ffff::1", "AKIA")).isFalse();
+        assertThat(admits("2001:db8:1:3::1", "AKIA")).isTrue();
     }
 
     @Test
