@@ -14,11 +14,10 @@ import dev.anvil.api.v1.RequestServiceGrpc;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.model.ConsoleUserAgent;
 import io.grpc.CallCredentials;
+import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
-import io.grpc.ManagedChannel;
 import io.grpc.TlsChannelCredentials;
-import io.grpc.netty.NettyChannelBuilder;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -26,12 +25,10 @@ import java.util.concurrent.TimeUnit;
 
 /** A connection to a gateway for one command. The access token is fetched with the first call. */
 public final class GatewayConnection implements AutoCloseable {
-    private static final int MAX_MESSAGE_BYTES = 16 << 20;
-    private static final int FLOW_WINDOW_BYTES = 4 << 20;
     private static final long TOKEN_DEADLINE_SECONDS = 20;
-    private static final long CLOSE_TIMEOUT_SECONDS = 2;
 
-    private final ManagedChannel channel;
+    private final GatewayChannel opened;
+    private final Channel channel;
     private final String clientId;
     private final String clientSecret;
     private final String sessionToken;
@@ -48,32 +45,22 @@ public final class GatewayConnection implements AutoCloseable {
 
     private GatewayConnection(
             String host, int port, ChannelCredentials transport, String clientId, String clientSecret) {
-        this(channel(host, port, transport).build(), clientId, clientSecret, "");
+        this(new GatewayChannel(host, port, transport, null), clientId, clientSecret, "");
     }
 
     /** Returns a connection of the console, to which {@link #withCredentials} adds the credentials of each person. */
     public static GatewayConnection ofConsole(String host, int port, boolean tls) {
         return new GatewayConnection(
-                channel(host, port, transport(tls))
-                        .userAgent(ConsoleUserAgent.PREFIX)
-                        .build(),
-                "",
-                "",
-                "");
+                new GatewayChannel(host, port, transport(tls), ConsoleUserAgent.PREFIX), "", "", "");
     }
 
     private static ChannelCredentials transport(boolean tls) {
         return tls ? TlsChannelCredentials.create() : InsecureChannelCredentials.create();
     }
 
-    private static NettyChannelBuilder channel(String host, int port, ChannelCredentials transport) {
-        return NettyChannelBuilder.forAddress(host, port, transport)
-                .flowControlWindow(FLOW_WINDOW_BYTES)
-                .maxInboundMessageSize(MAX_MESSAGE_BYTES);
-    }
-
-    private GatewayConnection(ManagedChannel channel, String clientId, String clientSecret, String sessionToken) {
-        this.channel = channel;
+    private GatewayConnection(GatewayChannel opened, String clientId, String clientSecret, String sessionToken) {
+        this.opened = opened;
+        this.channel = opened.channel();
         this.clientId = clientId;
         this.clientSecret = clientSecret;
         this.sessionToken = sessionToken;
@@ -85,7 +72,7 @@ public final class GatewayConnection implements AutoCloseable {
      * @param otherToken the session token of temporary credentials, or empty
      */
     public GatewayConnection withCredentials(String otherId, String otherSecret, String otherToken) {
-        return new GatewayConnection(channel, otherId, otherSecret, otherToken);
+        return new GatewayConnection(opened, otherId, otherSecret, otherToken);
     }
 
     /** The address of the server. */
@@ -166,14 +153,6 @@ public final class GatewayConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        channel.shutdown();
-        try {
-            if (!channel.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                channel.shutdownNow();
-            }
-        } catch (InterruptedException _) {
-            channel.shutdownNow();
-            Thread.currentThread().interrupt();
-        }
+        opened.close();
     }
 }
