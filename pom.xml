@@ -115,6 +115,9 @@
 
     <!-- JVM options for the Vector API and native libraries, which every process of the project needs. -->
     <anvil.jvm.arguments>--add-modules jdk.incubator.vector --enable-native-access=ALL-UNNAMED</anvil.jvm.arguments>
+    <!-- The default is the order of the file system, with which a failure may not repeat on another machine. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
+    <failsafe.runOrder>alphabetical</failsafe.runOrder>
     <!-- Test JVMs run for seconds, which is too short for the C2 compiler to pay off. -->
     <anvil.test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</anvil.test.jvm>
   </properties>
