@@ -70,7 +70,7 @@ final class VersionReplicationQueueIT {
     @Test
     void versionsOfAKeyAreReturnedInTheirOrder() throws InterruptedException {
         VersionId existing = put("a");
-        assertThat(versions.startReplication(bucket, false)).isTrue();
+        startReplication();
         VersionId second = put("a");
         VersionId marker = CATALOGUE.delete(bucket, "a").version();
         VersionId other = put("b");
@@ -96,7 +96,7 @@ final class VersionReplicationQueueIT {
         for (int i = 0; i < 300; i++) {
             existing.add(put("key-" + i % 100));
         }
-        assertThat(versions.startReplication(bucket, false)).isTrue();
+        startReplication();
         List<VersionId> copied = new ArrayList<>();
         for (List<UnreplicatedVersion> leased = lease(7); !leased.isEmpty(); leased = lease(7)) {
             assertThat(leased).allMatch(UnreplicatedVersion::existing).hasSizeLessThanOrEqualTo(7);
@@ -112,7 +112,7 @@ final class VersionReplicationQueueIT {
     @Test
     void deletedVersionsReturnOnlyIfAnOperatorRequestsIt() throws InterruptedException {
         put("a");
-        versions.startReplication(bucket, false);
+        startReplication();
         UnreplicatedVersion existing = lease().getFirst();
         assertThat(existing).matches(UnreplicatedVersion::existing).matches(version -> !version.restores());
         versions.complete(existing, LEASE);
@@ -158,7 +158,7 @@ final class VersionReplicationQueueIT {
 
     @Test
     void failedVersionsWaitAndOthersContinue() throws InterruptedException {
-        versions.startReplication(bucket, false);
+        startReplication();
         put("a");
         put("b");
         List<UnreplicatedVersion> leased = lease();
@@ -174,7 +174,7 @@ final class VersionReplicationQueueIT {
 
     @Test
     void laterVersionsDoNotWaitForOneThatCannotBeCopied() throws InterruptedException {
-        versions.startReplication(bucket, false);
+        startReplication();
         VersionId unreadable = put("a");
         VersionId second = put("a");
         UnreplicatedVersion first = lease().getFirst();
@@ -217,7 +217,7 @@ final class VersionReplicationQueueIT {
 
     @Test
     void bucketPausesWhileTheOtherStoreIsDown() throws InterruptedException {
-        versions.startReplication(bucket, false);
+        startReplication();
         put("a");
         UnreplicatedVersion version = lease().getFirst();
         versions.pause(version, "connection refused");
@@ -230,7 +230,7 @@ final class VersionReplicationQueueIT {
 
     @Test
     void replicasHaveTheOrderOfTheirOriginalsAndAreNotReplicated() throws InterruptedException {
-        versions.startReplication(bucket, false);
+        startReplication();
         assertThat(lease()).as("existing versions").isEmpty();
         Instant start = Instant.parse("2026-12-01T00:00:00Z");
         List<ReplicaSourceVersion> originals = new ArrayList<>(Stream.iterate(0, i -> i + 1)
@@ -305,7 +305,7 @@ final class VersionReplicationQueueIT {
         assertThat(deleteWithFullDisk("a", null)).isEqualTo("OK");
         assertThat(deleteWithFullDisk("a", null)).as("a second delete marker").isEqualTo("STORAGE_FULL");
         assertThat(deleteWithFullDisk("missing", version)).isEqualTo("OK");
-        versions.startReplication(bucket, false);
+        startReplication();
         assertThat(deleteWithFullDisk("missing", version))
                 .as("a deletion that has to be remembered")
                 .isEqualTo("STORAGE_FULL");
@@ -327,7 +327,7 @@ final class VersionReplicationQueueIT {
 
     @Test
     void changedSettingsAreReplicated() throws InterruptedException {
-        versions.startReplication(bucket, false);
+        startReplication();
         VersionId version = put("a");
         versions.complete(lease().getFirst(), LEASE);
         List<Tag> tags = List.of(new Tag("state", "new"));
@@ -344,7 +344,7 @@ final class VersionReplicationQueueIT {
 
     @Test
     void settingsOfAReplicaAreNotReplicatedAgain() throws InterruptedException {
-        versions.startReplication(bucket, false);
+        startReplication();
         VersionId version = put("a");
         versions.complete(lease().getFirst(), LEASE);
         ObjectAttributes replica = ObjectAttributes.NONE.withTags(List.of(new Tag("state", "new")));
@@ -395,7 +395,7 @@ final class VersionReplicationQueueIT {
 
     @Test
     void versionThatWasDeletedBeforeItArrivedIsRefused() {
-        versions.startReplication(bucket, false);
+        startReplication();
         ReplicaSourceVersion original = new ReplicaSourceVersion(RegionalCatalogue.versionId(), Instant.now(), false);
         CATALOGUE.delete(bucket, "a", original.id());
         assertRefused("PRECONDITION_FAILED", replica("a", original));
@@ -438,7 +438,7 @@ final class VersionReplicationQueueIT {
     @Test
     void onlyDeletionsByClientsInReplicatedBucketsAreRemembered() {
         CATALOGUE.delete(bucket, "a", put("a"));
-        versions.startReplication(bucket, false);
+        startReplication();
         VersionId expired = put("a");
         WritePreconditions ofLifecycle = new WritePreconditions(null, null, null, Instant.now(), null);
         CATALOGUE.deletions.delete(bucket, new DeletionRequest(new ObjectKey("a"), expired, ofLifecycle));
@@ -557,7 +557,7 @@ final class VersionReplicationQueueIT {
     void clockThatWasAheadDelaysNoVersion() throws InterruptedException {
         VersionId early = put("early");
         execute("update object_version set modified = modified + interval '2 hours' where bucket_id = ?");
-        versions.startReplication(bucket, false);
+        startReplication();
         VersionId first = put("a");
         VersionId second = put("a");
         VersionId failed = put("b");
@@ -625,7 +625,7 @@ final class VersionReplicationQueueIT {
     void copyOfAReplicaIsANewVersion() throws InterruptedException {
         ReplicaSourceVersion original = new ReplicaSourceVersion(
                 RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
-        versions.startReplication(bucket, false);
+        startReplication();
         assertThat(lease()).as("existing versions").isEmpty();
         CATALOGUE.commits.commit(replica("a", original));
         VersionId copy = CATALOGUE
@@ -655,6 +655,14 @@ final class VersionReplicationQueueIT {
 
     private VersionId put(String key) {
         return CATALOGUE.put(bucket, key, 10).version();
+    }
+
+    /** A version of the same millisecond as the start would also be queued as an existing one. */
+    private void startReplication() {
+        assertThat(versions.startReplication(bucket, false)).isTrue();
+        CATALOGUE.database.call(
+                "select pg_sleep_until(started + interval '2 ms') from replicated_bucket where bucket_id = ?",
+                bucket.value());
     }
 
     private List<UnreplicatedVersion> lease() throws InterruptedException {
