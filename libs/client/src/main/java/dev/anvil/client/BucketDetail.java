@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A bucket with the details for administrators. */
+/** A bucket with the details for administrators. In lists, its settings are empty. */
 public record BucketDetail(
         String name,
         String tenant,

@@ -73,9 +73,9 @@ final class BucketRows {
                 .list();
     }
 
-    /** Returns buckets of one tenant, or of all tenants if {@code tenant} is empty. */
+    /** Returns buckets of one tenant, or of all tenants if {@code tenant} is empty, without their settings. */
     List<Bucket> listAll(String tenant, String prefix, String after, int limit) {
-        return jdbc.sql(WITH_SETTINGS + """
+        return jdbc.sql(WITHOUT_SETTINGS + """
                          where (:tenant = '' or tenant.name = :tenant) and bucket.name > :after
                             and bucket.name >= :prefix and starts_with(bucket.name, :prefix)
                          order by bucket.name limit :limit""")
@@ -83,7 +83,7 @@ final class BucketRows {
                 .param("after", after)
                 .param("prefix", prefix)
                 .param("limit", limit)
-                .query((row, _) -> bucket(row, settings(row)))
+                .query((row, _) -> bucket(row, Map.of()))
                 .list();
     }
 

@@ -119,7 +119,10 @@ public final class BucketStore {
         return Page.of(rows.list(tenant, prefix, after, limit + 1), limit, bucket -> bucket);
     }
 
-    /** For operators: the buckets of one tenant, or of all tenants if the name is empty. */
+    /**
+     * For operators: the buckets of one tenant, or of all tenants if the name is empty. Their settings are left out,
+     * because those of one bucket can have megabytes.
+     */
     public Page<Bucket> listAll(String tenant, String prefix, String after, int limit) {
         return Page.of(rows.listAll(tenant, prefix, after, limit + 1), limit, bucket -> bucket);
     }

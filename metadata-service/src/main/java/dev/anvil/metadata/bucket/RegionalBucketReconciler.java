@@ -46,8 +46,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
     private static final Logger LOG = LoggerFactory.getLogger(RegionalBucketReconciler.class);
 
-    /** Repairs hold a lock for each bucket of a page, and PostgreSQL's default limit is 6,400 for all transactions. */
-    private static final int PAGE_SIZE = 1_000;
+    /** A page has the notification settings of its buckets, which can be long, and repairs hold a lock for each. */
+    private static final int PAGE_SIZE = 100;
 
     /** How long a server takes to restart while the other one is available again. */
     private static final Duration RESTART = Duration.ofSeconds(5);

@@ -31,8 +31,7 @@ import java.util.function.Supplier;
 
 @GlobalComponent
 final class BucketCatalogueService extends UnaryGrpcService {
-    /** Smaller than other pages, because the settings of a bucket can be long. */
-    private static final int MAX_PAGE_WITH_SETTINGS = 200;
+    private static final int MAX_PAGE_OF_ALL_TENANTS = 1_000;
 
     private final BucketStore buckets;
     private final RegionName ownRegion;
@@ -109,7 +108,7 @@ final class BucketCatalogueService extends UnaryGrpcService {
                 PostgresTextValidator.of("the tenant", request.getTenant()),
                 PostgresTextValidator.of("the prefix", request.getPrefix()),
                 PostgresTextValidator.of("the marker", request.getAfter()),
-                ClampedPageSize.of(request.getLimit(), MAX_PAGE_WITH_SETTINGS));
+                ClampedPageSize.of(request.getLimit(), MAX_PAGE_OF_ALL_TENANTS));
         ListBucketsResponse.Builder response = ListBucketsResponse.newBuilder().setMore(page.more());
         page.items().forEach(bucket -> response.addBuckets(BucketProtoConverter.message(bucket)));
         return response.build();

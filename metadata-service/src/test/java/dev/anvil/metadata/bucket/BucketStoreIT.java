@@ -67,6 +67,15 @@ class BucketStoreIT {
     }
 
     @Test
+    void listingsContainNoSettings() {
+        BucketName name = create("listed-without-documents", tenant).name();
+        assertThat(buckets.putSetting(name, "lifecycle", "<rules/>").settings()).isNotEmpty();
+        assertThat(buckets.listAll("", name.value(), "", 10).items())
+                .singleElement()
+                .satisfies(bucket -> assertThat(bucket.settings()).isEmpty());
+    }
+
+    @Test
     void lateDeletionKeepsTheNameOfABucketThatIsBackWithObjects() {
         Bucket made = create("back-again", tenant);
         regional.afterClosing = () -> {
