@@ -30,7 +30,7 @@ final class MarkdownRenderer {
     private static final String SEARCH_STARTS = "<[]`*_&";
 
     private static final long MAX_SEARCHED = 2 << 20;
-    private static final int MAX_SEARCHED_PER_CHARACTER = 96;
+    private static final int MAX_SEARCHED_PER_CHARACTER = 64;
 
     /** At each line of a paragraph, the parser may copy the list of the earlier ones. In characters per entry. */
     private static final int COST_OF_COPIED_LINE = 16;
