@@ -144,7 +144,8 @@ class RandomChangesIT {
                         new StallingRelay(URI.create("http://" + second.address).getPort())) {
             List<Site> sites = List.of(first, second);
             repeat((round, history) -> {
-                List<String> buckets = List.of("versioned-" + round, RandomClient.LOCKED + "-" + round);
+                List<String> buckets =
+                        List.of(RandomClient.REPLICATED + "-" + round, RandomClient.LOCKED + "-" + round);
                 buckets.forEach(bucket -> create(first, bucket));
                 for (String bucket : buckets) {
                     replicate(bucket, first, second, toSecond);
@@ -287,7 +288,7 @@ class RandomChangesIT {
     private static void create(Site site, String bucket) {
         site.client.createBucket(
                 b -> b.bucket(bucket).objectLockEnabledForBucket(bucket.startsWith(RandomClient.LOCKED)));
-        if (bucket.startsWith("versioned")) {
+        if (bucket.startsWith(RandomClient.REPLICATED)) {
             site.client.putBucketVersioning(b -> b.bucket(bucket).versioningConfiguration(v -> v.status("Enabled")));
         }
     }
@@ -326,9 +327,13 @@ class RandomChangesIT {
 
     private static void awaitCopies(Site site) {
         RegionalDatabase database = new RegionalDatabase(site.suite);
-        Waiting.until(
-                "everything is copied from the " + site.name + " site",
-                PATIENCE,
-                () -> !database.hasVersionsToReplicate());
+        try {
+            Waiting.until(
+                    "everything is copied from the " + site.name + " site",
+                    PATIENCE,
+                    () -> database.versionsToReplicate().isEmpty());
+        } catch (AssertionError e) {
+            throw new AssertionError("not copied: " + database.versionsToReplicate(), e);
+        }
     }
 }

@@ -40,6 +40,7 @@ final class RandomClient {
     /** The beginnings of the names of buckets that differ from others. */
     static final String LOCKED = "locked";
 
+    static final String REPLICATED = "replicated";
     static final String UNVERSIONED = "unversioned";
     static final String SUSPENDABLE = "suspendable";
 
@@ -399,6 +400,10 @@ final class RandomClient {
 
     void putSetting(String setting, String document, List<String> values) throws IOException {
         if (setting.equals("versioning") && bucket.startsWith(UNVERSIONED)) {
+            return;
+        }
+        // Settings are not replicated, and the other site refuses locked versions until it has object lock too.
+        if (setting.equals("object-lock") && bucket.startsWith(REPLICATED)) {
             return;
         }
         Attempt attempt = begin(Target.bucket(bucket));

@@ -5,6 +5,8 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Faults of the regional database of a running site. */
 final class RegionalDatabase {
@@ -73,12 +75,17 @@ final class RegionalDatabase {
                 "update replicated_bucket set retry_at = null where retry_at is not null");
     }
 
-    boolean hasVersionsToReplicate() {
+    /** Returns the first entries of the replication's queue with their errors, and the buckets that are scanned. */
+    List<String> versionsToReplicate() {
         try (Connection connection = DriverManager.getConnection(server + name, user, password);
                 Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("select from unreplicated_version"
-                        + " union all select from replicated_bucket where scanned_key is not null limit 1")) {
-            return rows.next();
+                ResultSet rows = statement.executeQuery("select to_json(v) from unreplicated_version v union all"
+                        + " select to_json(b) from replicated_bucket b where scanned_key is not null limit 20")) {
+            List<String> entries = new ArrayList<>();
+            while (rows.next()) {
+                entries.add(rows.getString(1));
+            }
+            return entries;
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

@@ -913,7 +913,7 @@ class ConsoleIT {
     @Test
     void massDeletionIsShownWithAButtonThatUndoesIt() throws SQLException {
         List<String> keys = IntStream.range(100, 220).mapToObj(i -> i + ".txt").toList();
-        createPlainBucket("emptied", keys.toArray(String[]::new)).delete("emptied", keys);
+        createPlainBucket("cleared", keys.toArray(String[]::new)).delete("cleared", keys);
         // The upkeep would do this within half a minute.
         PostgresUrl url = PostgresUrl.parse("REGIONAL_DATABASE_URL", store.value("REGIONAL_DATABASE_URL"));
         try (Connection connection = DriverManager.getConnection(url.jdbcUrl(), url.user(), url.password());
