@@ -16,7 +16,7 @@ import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.InitialBucketCreator;
 import dev.anvil.standalone.peer.InitialTenantCreator;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
-import dev.anvil.standalone.process.ConsoleProcess;
+import dev.anvil.standalone.process.ConsoleProcessSupervisor;
 import dev.anvil.standalone.process.HangWatchdogScript;
 import dev.anvil.standalone.process.SelfLauncher;
 import dev.anvil.standalone.service.ServiceLauncher;
@@ -165,9 +165,9 @@ final class InstanceLifecycle {
         if (url.isEmpty()) {
             return url;
         }
-        ConsoleProcess console = components.add(
+        ConsoleProcessSupervisor console = components.add(
                 "console",
-                ConsoleProcess.start(
+                ConsoleProcessSupervisor.start(
                         settings,
                         secrets,
                         new SelfLauncher(StandaloneApplication.class),

@@ -1,11 +1,11 @@
 package dev.anvil.cli.object;
 
 import dev.anvil.cli.output.ErrorMessageFormatter;
-import dev.anvil.cli.output.ShellArgumentQuoter;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectEntryPage;
 import dev.anvil.client.ObjectServiceClient;
 import dev.anvil.client.RefusalReasonTrailer;
+import dev.anvil.client.ShellArgumentQuoter;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 

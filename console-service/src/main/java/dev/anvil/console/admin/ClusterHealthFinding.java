@@ -37,7 +37,7 @@ public record ClusterHealthFinding(Level level, String title, String explanation
      * @param recent the traffic of the last minutes
      */
     static List<ClusterHealthFinding> of(
-            ClusterInfo cluster, TaskCounts tasks, SweepState sweep, AdminDashboardController.RecentTraffic recent) {
+            ClusterInfo cluster, TaskCounts tasks, SweepState sweep, AdminHomeController.RecentTraffic recent) {
         List<ClusterHealthFinding> findings = new ArrayList<>();
         List<NodeInfo> nodes = cluster.nodes();
         String risk = FailureTolerance.of(nodes)

@@ -1,4 +1,4 @@
-/** The list of buckets, and the settings of a bucket. */
+/** The list of buckets, the settings of a bucket, and the names that the command palette finds. */
 @NullMarked
 package dev.anvil.console.bucket;
 

@@ -43,7 +43,7 @@ class ClusterHealthFindingTest {
                 new ClusterInfo("", "r", List.of(services), List.of()),
                 tasks,
                 sweep,
-                AdminDashboardController.RecentTraffic.of(List.of()));
+                AdminHomeController.RecentTraffic.of(List.of()));
     }
 
     @Test

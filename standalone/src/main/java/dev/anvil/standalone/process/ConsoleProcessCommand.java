@@ -3,7 +3,7 @@ package dev.anvil.standalone.process;
 import dev.anvil.console.session.OneTimeSignInLink;
 import dev.anvil.runtime.watchdog.GarbageCollectionWatchdog;
 import dev.anvil.standalone.output.ParentProcessLogAppender;
-import dev.anvil.standalone.service.ConsoleService;
+import dev.anvil.standalone.service.RunningConsole;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -15,7 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 
-/** The console as a process of its own. {@link ConsoleProcess} starts it. */
+/** The console as a process of its own. {@link ConsoleProcessSupervisor} starts it. */
 @Command(name = ConsoleProcessCommand.NAME, hidden = true, description = "The console. `anvil up` starts it.")
 public final class ConsoleProcessCommand implements Callable<Integer> {
     static final String NAME = "console-process";
@@ -41,7 +41,7 @@ public final class ConsoleProcessCommand implements Callable<Integer> {
         Thread.ofPlatform().daemon().name("parent").start(() -> awaitStop(in));
         OneTimeSignInLink links = new OneTimeSignInLink(new SecureRandom(), InstantSource.system());
         String path = input.firstSignIn().map(links::create).orElse("");
-        try (ConsoleService console = ConsoleService.start(input.variables(), links)) {
+        try (RunningConsole console = RunningConsole.start(input.variables(), links)) {
             out.println(READY + path);
             do {
                 if (console.isAnswering(METRICS_INTERVAL)) {

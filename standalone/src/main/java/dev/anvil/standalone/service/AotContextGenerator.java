@@ -78,7 +78,7 @@ final class AotContextGenerator extends ContextAotProcessor {
         generate(
                 output,
                 ConsoleApplication.class,
-                _ -> ConsoleService.start(ConsoleService.variables(settings, secrets, Map.of()), links));
+                _ -> RunningConsole.start(RunningConsole.variables(settings, secrets, Map.of()), links));
         compile(output, Path.of(arguments[1]));
         // Some services have started threads already.
         System.exit(0);

@@ -243,7 +243,6 @@ enum Scenario {
             "console session.*",
             "console bucket.*",
             "console history.*",
-            "console search.*",
             "console object.BulkActionController",
             "console object.FolderListingController",
             "console object.ObjectTagsAndMetadataController",

@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.web.context.support.RequestHandledEvent;
 
-/** The web console of an instance, which runs in a process of its own. */
-public final class ConsoleService implements AutoCloseable {
+/** The web console inside its own process: starts it, and checks that it answers. */
+public final class RunningConsole implements AutoCloseable {
     private static final String BIND = "ANVIL_CONSOLE_BIND";
     private static final String PORT = "ANVIL_CONSOLE_PORT";
 
@@ -38,7 +38,7 @@ public final class ConsoleService implements AutoCloseable {
     private final HostPort address;
     private long requestsAtLastCheck;
 
-    private ConsoleService(RunningService service, LongAdder requests, HostPort address) {
+    private RunningConsole(RunningService service, LongAdder requests, HostPort address) {
         this.address = address;
         this.service = service;
         this.requests = requests;
@@ -70,9 +70,9 @@ public final class ConsoleService implements AutoCloseable {
     }
 
     /** @param links contains the link that will be printed */
-    public static ConsoleService start(Map<String, String> variables, OneTimeSignInLink links) {
+    public static RunningConsole start(Map<String, String> variables, OneTimeSignInLink links) {
         LongAdder requests = new LongAdder();
-        return new ConsoleService(
+        return new RunningConsole(
                 RunningService.start("console", ConsoleApplication.class, variables, context -> {
                     RunningService.register(context, "signInLinks", OneTimeSignInLink.class, () -> links);
                     context.addApplicationListener((ApplicationEvent event) -> {

@@ -27,9 +27,9 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 
-/** The start page of administrators: health, space, traffic and recent changes. Others start with their buckets. */
+/** The home page of administrators: health, space, traffic and recent changes. Others start with their buckets. */
 @Controller
-final class AdminDashboardController {
+final class AdminHomeController {
     private static final Duration RECENT = Duration.ofMinutes(5);
     private static final int MAX_ROWS = 5;
 
@@ -38,7 +38,7 @@ final class AdminDashboardController {
     private final GatewaySettings settings;
 
     /**
-     * A bucket on the start page. Its usage is null if the person may not list the files. That of a branch counts only
+     * A bucket on the home page. Its usage is null if the person may not list the files. That of a branch counts only
      * what was written in it.
      */
     public record RecentBucket(String name, @Nullable BucketUsageAndPermissions usage, boolean isBranch) {}
@@ -56,7 +56,7 @@ final class AdminDashboardController {
         }
     }
 
-    AdminDashboardController(SignedInGatewayClient client, InstantSource clock, GatewaySettings settings) {
+    AdminHomeController(SignedInGatewayClient client, InstantSource clock, GatewaySettings settings) {
         this.client = client;
         this.settings = settings;
         this.clock = clock;

@@ -4,7 +4,7 @@ import dev.anvil.console.session.Credentials;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.standalone.meter.ConsoleMetrics;
 import dev.anvil.standalone.output.ParentProcessLogAppender;
-import dev.anvil.standalone.service.ConsoleService;
+import dev.anvil.standalone.service.RunningConsole;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.BufferedInputStream;
@@ -33,11 +33,11 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aot.AotDetector;
 
 /**
- * The web console in a process of its own, so that a page can exhaust only the memory of the console. It is restarted
- * if it ends or hangs, and ends with this process.
+ * Runs the web console in a process of its own, so that a page can exhaust only the memory of the console. The process
+ * is restarted if it ends or hangs, and ends with this one.
  */
-public final class ConsoleProcess implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ConsoleProcess.class);
+public final class ConsoleProcessSupervisor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleProcessSupervisor.class);
 
     /** Options that ANVIL_CONSOLE_JAVA_OPTS can override. */
     private static final List<String> JVM_OPTIONS = List.of(
@@ -95,7 +95,7 @@ public final class ConsoleProcess implements AutoCloseable {
     private @Nullable Process process;
     private boolean stopping;
 
-    private ConsoleProcess(
+    private ConsoleProcessSupervisor(
             List<String> command, Map<String, String> environment, ConsoleProcessInput input, ConsoleMetrics metrics) {
         this.command = List.copyOf(command);
         this.environment = Map.copyOf(environment);
@@ -108,7 +108,7 @@ public final class ConsoleProcess implements AutoCloseable {
      * @param metrics receives the metrics of the console
      * @param firstSignIn the access key for which the console creates a link that signs in once
      */
-    public static ConsoleProcess start(
+    public static ConsoleProcessSupervisor start(
             UpSettings settings,
             Secrets secrets,
             SelfLauncher program,
@@ -126,12 +126,12 @@ public final class ConsoleProcess implements AutoCloseable {
                         .matcher(name.toUpperCase(Locale.ROOT).replace('.', '_'))
                         .matches())
                 .forEach(name -> variables.put(name, System.getProperty(name)));
-        variables.putAll(ConsoleService.variables(settings, secrets, environment));
+        variables.putAll(RunningConsole.variables(settings, secrets, environment));
         List<String> command = new ArrayList<>(SelfLauncher.inOwnSession());
         command.addAll(program.command(
                 jvmOptions(environment.getOrDefault(USER_OPTIONS, "")), List.of(ConsoleProcessCommand.NAME)));
-        ConsoleProcess console =
-                new ConsoleProcess(command, environment, new ConsoleProcessInput(variables, firstSignIn), metrics);
+        ConsoleProcessSupervisor console = new ConsoleProcessSupervisor(
+                command, environment, new ConsoleProcessInput(variables, firstSignIn), metrics);
         console.thread.start();
         console.hangCheck.start();
         return console;

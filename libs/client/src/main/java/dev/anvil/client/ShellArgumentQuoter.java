@@ -1,4 +1,4 @@
-package dev.anvil.cli.output;
+package dev.anvil.client;
 
 import java.util.regex.Pattern;
 

@@ -1,7 +1,6 @@
-package dev.anvil.console.search;
+package dev.anvil.console.bucket;
 
 import dev.anvil.client.BucketEntry;
-import dev.anvil.console.bucket.BucketSettingDocument;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.IamClientFactory;
 import dev.anvil.console.peer.SignedInGatewayClient;
