@@ -1,5 +1,6 @@
 package dev.anvil.console.iam;
 
+import dev.anvil.client.ShellArgumentQuoter;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import jakarta.servlet.http.HttpServletResponse;
@@ -70,9 +71,10 @@ final class ManagedPolicyController {
                         policies.document(policy),
                         false,
                         own
-                                ? "aws iam create-policy-version --set-as-default --policy-arn " + arn
-                                        + PolicyEditorModel.FILE
-                                : "aws iam get-policy-version --version-id v1 --policy-arn " + arn,
+                                ? "aws iam create-policy-version --set-as-default --policy-arn "
+                                        + ShellArgumentQuoter.of(arn) + PolicyEditorModel.FILE
+                                : "aws iam get-policy-version --version-id v1 --policy-arn "
+                                        + ShellArgumentQuoter.of(arn),
                         own && may.contains("iam:CreatePolicyVersion"),
                         own && may.contains("iam:DeletePolicy")));
         return "access/policy";

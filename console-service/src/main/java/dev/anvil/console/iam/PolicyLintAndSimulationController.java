@@ -1,5 +1,6 @@
 package dev.anvil.console.iam;
 
+import dev.anvil.client.ShellArgumentQuoter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +46,9 @@ final class PolicyLintAndSimulationController {
             target = target.substring(0, slash);
             parameters.put("ContextEntries.member.1.ContextKeyName", "s3:prefix");
             parameters.put("ContextEntries.member.1.ContextKeyValues.member.1", prefix);
-            context = " --context-entries 'ContextKeyName=s3:prefix,ContextKeyType=string,ContextKeyValues=" + prefix
-                    + "'";
+            context = " --context-entries "
+                    + ShellArgumentQuoter.of(
+                            "ContextKeyName=s3:prefix,ContextKeyType=string,ContextKeyValues=" + prefix);
         }
         parameters.put("ActionNames.member.1", action);
         parameters.put("ResourceArns.member.1", target);
@@ -60,8 +62,10 @@ final class PolicyLintAndSimulationController {
                 "command",
                 (custom
                                 ? "aws iam simulate-custom-policy --policy-input-list file://policy.json"
-                                : "aws iam simulate-principal-policy --policy-source-arn " + arn)
-                        + " --action-names " + action + " --resource-arns '" + target + "'" + context);
+                                : "aws iam simulate-principal-policy --policy-source-arn "
+                                        + ShellArgumentQuoter.of(arn))
+                        + " --action-names " + ShellArgumentQuoter.of(action) + " --resource-arns "
+                        + ShellArgumentQuoter.of(target) + context);
         return "access/simulation :: answer";
     }
 }

@@ -103,9 +103,7 @@ final class BulkActionController {
                 keys.stream()
                         .map(key -> ObjectIdentifier.builder().key(key).build())
                         .toList());
-        List<String> problems = response.errors().stream()
-                .map(error -> error.key() + ": " + error.message())
-                .toList();
+        List<String> problems = problems(response);
         return new Deletion(
                 response.deleted().stream()
                         .map(object -> new Deleted(
@@ -136,12 +134,13 @@ final class BulkActionController {
                                 .versionId(object.marker())
                                 .build())
                         .toList());
-        return new Deletion(
-                List.of(),
-                response.errors().stream()
-                        .map(error -> error.key() + ": " + error.message())
-                        .toList(),
-                List.of());
+        return new Deletion(List.of(), problems(response), List.of());
+    }
+
+    private static List<String> problems(DeleteObjectsResponse response) {
+        return response.errors().stream()
+                .map(error -> error.key() + ": " + error.message())
+                .toList();
     }
 
     @PostMapping("/buckets/{bucket}/transfer")
@@ -198,12 +197,15 @@ final class BulkActionController {
     }
 
     /** Returns false if the target exists and may not be replaced. */
-    private static boolean copy(S3Client client, String bucket, String key, Transfer transfer) {
+    static boolean copy(S3Client client, String bucket, String key, Transfer transfer) {
         String target = target(key, transfer);
         if (bucket.equals(transfer.toBucket()) && key.equals(target)) {
             throw new ProblemException(
                     HttpStatus.CONFLICT, "The target is the same", "Choose another folder or bucket.");
         }
+        String sourceEtag = transfer.move()
+                ? client.headObject(request -> request.bucket(bucket).key(key)).eTag()
+                : null;
         try {
             client.copyObject(request -> request.sourceBucket(bucket)
                     .sourceKey(key)
@@ -216,9 +218,24 @@ final class BulkActionController {
             }
             throw e;
         }
-        if (transfer.move()) {
-            client.deleteObject(request -> request.bucket(bucket).key(key));
+        if (sourceEtag != null) {
+            deleteIfUnchanged(client, bucket, key, sourceEtag);
         }
         return true;
+    }
+
+    /** Content that another client has written during a move may not be in the copy. */
+    private static void deleteIfUnchanged(S3Client client, String bucket, String key, String etag) {
+        try {
+            client.deleteObject(request -> request.bucket(bucket).key(key).ifMatch(etag));
+        } catch (S3Exception e) {
+            if (e.statusCode() == HttpStatus.PRECONDITION_FAILED.value()) {
+                throw new ProblemException(
+                        HttpStatus.CONFLICT,
+                        "The file " + key + " has changed during the move",
+                        "It was copied, but not deleted. Move it again to replace the copy.");
+            }
+            throw e;
+        }
     }
 }

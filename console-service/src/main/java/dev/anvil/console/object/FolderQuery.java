@@ -1,5 +1,6 @@
 package dev.anvil.console.object;
 
+import dev.anvil.client.ShellArgumentQuoter;
 import dev.anvil.model.PointInTime;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -52,17 +53,18 @@ public record FolderQuery(Folder folder, String filter, SortOrder order, boolean
 
     /** Returns the command of the AWS CLI that lists the same entries. */
     public String command(String endpoint) {
+        String bucket = folder.bucket() + (folder.isPast() ? PointInTime.SEPARATOR + folder.at() : "");
         String list = deleted
-                ? "aws s3api list-object-versions --query 'DeleteMarkers[?IsLatest]' --bucket %s --prefix '%s'"
-                : "aws s3 ls s3://%s/%s";
-        return list.formatted(
-                        folder.bucket() + (folder.isPast() ? PointInTime.SEPARATOR + folder.at() : ""), folder.prefix())
-                + " --endpoint-url " + endpoint;
+                ? "aws s3api list-object-versions --query 'DeleteMarkers[?IsLatest]' --bucket "
+                        + ShellArgumentQuoter.of(bucket) + " --prefix=" + ShellArgumentQuoter.of(folder.prefix())
+                : "aws s3 ls " + ShellArgumentQuoter.of("s3://" + bucket + "/" + folder.prefix());
+        return list + " --endpoint-url " + endpoint;
     }
 
     /** Returns the command that lists the deleted files in the history. */
     public String undeleteCommand() {
-        return "anvil object undelete --recursive --dry-run '%s/%s'".formatted(folder.bucket(), folder.prefix());
+        return "anvil object undelete --recursive --dry-run "
+                + ShellArgumentQuoter.of(folder.bucket() + "/" + folder.prefix());
     }
 
     /** Returns the address of the page. */

@@ -20,6 +20,18 @@ class NamesTest {
     }
 
     @Test
+    void theNameOfAFolderCannotAddToASuggestedCommand() {
+        Folder folder = new Folder("team", "a'; id; '$(id)/");
+        String quoted = "a'\\''; id; '\\''$(id)/'";
+        FolderQuery files = new FolderQuery(folder, "", SortOrder.NAME, false);
+
+        assertThat(files.command("http://s3"))
+                .isEqualTo("aws s3 ls 's3://team/" + quoted + " --endpoint-url http://s3");
+        assertThat(files.opposite().command("http://s3")).endsWith("='" + quoted + " --endpoint-url http://s3");
+        assertThat(files.undeleteCommand()).endsWith(" 'team/" + quoted);
+    }
+
+    @Test
     void foldersAboveTheFirstAllowedOneAreNoLinks() {
         Folder folder = new Folder("team", "home/carla/2026/");
         assertThat(Breadcrumbs.countClosed(folder, _ -> true)).isZero();
