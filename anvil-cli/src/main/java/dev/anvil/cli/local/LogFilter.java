@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Selects lines of the log, in their order. The lines of a stack trace belong to the entry before them. */
 final class LogFilter implements Predicate<String> {
-    private static final Pattern ENTRY = Pattern.compile(
-            "(\\d{4}-\\d\\d-\\d\\dT[\\d:.]+(?:Z|[+-]\\d\\d:\\d\\d)) (\\w+) +\\[.*?] \\[(.*?)] (\\S+): ");
+    private static final Pattern ENTRY = Pattern.compile("(?<time>\\d{4}-\\d\\d-\\d\\dT[\\d:.]+(?:Z|[+-]\\d\\d:\\d\\d))"
+            + " (?<level>\\w+) +\\[.*?] \\[(?<request>.*?)] (?<logger>\\S+): ");
     /** The end of a line of the access log up to its status: operation, status, code, bytes and duration. */
     private static final Pattern FAILED_REQUEST = Pattern.compile(" [45]\\d\\d \\S+ \\d+ \\d+ \\d+ us(?: \\(|$)");
 
@@ -30,18 +30,20 @@ final class LogFilter implements Predicate<String> {
     public boolean test(String line) {
         Matcher entry = ENTRY.matcher(line);
         if (entry.lookingAt()) {
-            selected = (request == null || entry.group(3).equalsIgnoreCase(request) || line.contains(request))
+            selected = (request == null || entry.group("request").equalsIgnoreCase(request) || line.contains(request))
                     && (!errors || isError(entry, line))
                     && (since == null
-                            || !OffsetDateTime.parse(entry.group(1)).toInstant().isBefore(since));
+                            || !OffsetDateTime.parse(entry.group("time"))
+                                    .toInstant()
+                                    .isBefore(since));
         }
         return selected;
     }
 
     private static boolean isError(Matcher entry, String line) {
-        return entry.group(2).equals("WARN")
-                || entry.group(2).equals("ERROR")
-                || (entry.group(4).endsWith(".access")
+        return entry.group("level").equals("WARN")
+                || entry.group("level").equals("ERROR")
+                || (entry.group("logger").endsWith(".access")
                         && FAILED_REQUEST.matcher(line).find());
     }
 }

@@ -92,7 +92,10 @@ public final class LogsCommand implements Callable<Integer> {
                     found++;
                     if (limit == Integer.MAX_VALUE) {
                         out.println(line);
-                    } else if (last.add(line) && last.size() > limit) {
+                    } else {
+                        last.add(line);
+                    }
+                    if (last.size() > Math.max(0, limit)) {
                         last.removeFirst();
                     }
                 }

@@ -35,11 +35,11 @@ public final class CopyCommand extends TransferCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!recursive) {
-            return transfers.single(source, version.id(), target, false, folders.isDryRun());
+            return transfers.copyOne(source, version.id(), target, bulkOptions.isDryRun());
         }
         if (!version.id().isEmpty()) {
             throw new ClientFailure("--version-id applies to one object: omit -r");
         }
-        return transferFolder("copied", (transfer, from, to) -> transfer.copy(from, to, false));
+        return transferFolder("copied", FolderTransfer::copy);
     }
 }

@@ -85,7 +85,7 @@ final class FolderTransfer implements AutoCloseable {
     }
 
     /** Receives an entry, and the entry with the same name in another folder if there is one. */
-    private interface Pair {
+    private interface JoinReceiver {
         void accept(TransferFolder.Entry entry, @Nullable TransferItem other) throws IOException, InterruptedException;
     }
 
@@ -96,7 +96,16 @@ final class FolderTransfer implements AutoCloseable {
         this.workers = Executors.newFixedThreadPool(settings.parallel());
     }
 
-    void copy(TransferFolder source, TransferFolder target, boolean move) throws IOException, InterruptedException {
+    void copy(TransferFolder source, TransferFolder target) throws IOException, InterruptedException {
+        submitCopies(source, target, false);
+    }
+
+    void move(TransferFolder source, TransferFolder target) throws IOException, InterruptedException {
+        submitCopies(source, target, true);
+    }
+
+    private void submitCopies(TransferFolder source, TransferFolder target, boolean move)
+            throws IOException, InterruptedException {
         requireSeparate(source, target);
         TransferFolder.Cursor entries = source.list(settings.excluded());
         TransferFolder.Entry entry = entries.next();
@@ -112,11 +121,11 @@ final class FolderTransfer implements AutoCloseable {
      * Deletions begin when all copies have succeeded, with new listings of both folders. So an entry that was renamed
      * is never missing in the target, and neither is one whose folder could not be read.
      */
-    void sync(TransferFolder source, TransferFolder target, SyncSkipCheck comparison, boolean delete)
+    void sync(TransferFolder source, TransferFolder target, SyncSkipCheck skipCheck, boolean delete)
             throws IOException, InterruptedException {
         requireSeparate(source, target);
         join(source, target, source, (entry, other) -> {
-            if (other != null && isSame(comparison, entry.item(), other)) {
+            if (other != null && isSame(skipCheck, entry.item(), other)) {
                 unchanged++;
             } else if (!isPresentFolder(entry, target)) {
                 submitCopy(source, entry, target, false);
@@ -172,9 +181,9 @@ final class FolderTransfer implements AutoCloseable {
         throw new ClientFailure(source + " has only empty folders, so nothing is deleted");
     }
 
-    private static boolean isSame(SyncSkipCheck comparison, TransferItem source, TransferItem target) {
+    private static boolean isSame(SyncSkipCheck skipCheck, TransferItem source, TransferItem target) {
         try {
-            return comparison.isSame(source, target);
+            return skipCheck.isSame(source, target);
         } catch (IOException _) {
             // The copy replaces the file that cannot be read, or reports it.
             return false;
@@ -189,7 +198,7 @@ final class FolderTransfer implements AutoCloseable {
     }
 
     /** A merge join of two sorted listings, which calls the receiver for each entry of the first. */
-    private void join(TransferFolder first, TransferFolder second, TransferFolder source, Pair receiver)
+    private void join(TransferFolder first, TransferFolder second, TransferFolder source, JoinReceiver receiver)
             throws IOException, InterruptedException {
         TransferFolder.Cursor entries = first.list(settings.excluded());
         TransferFolder.Cursor others = second.list(settings.excluded());

@@ -34,7 +34,7 @@ final class GetObjectCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        return transfers.single(
-                TransferLocation.Remote.of(source), version.id(), TransferLocation.local(target), false, false);
+        return transfers.copyOne(
+                TransferLocation.Remote.of(source), version.id(), TransferLocation.local(target), false);
     }
 }

@@ -32,7 +32,7 @@ public final class MoveCommand extends TransferCommand {
             throw new ClientFailure("mv cannot know whether a pipe has stored the data: use cp");
         }
         return recursive
-                ? transferFolder("moved", (transfer, from, to) -> transfer.copy(from, to, true))
-                : transfers.single(source, "", target, true, folders.isDryRun());
+                ? transferFolder("moved", FolderTransfer::move)
+                : transfers.moveOne(source, target, bulkOptions.isDryRun());
     }
 }

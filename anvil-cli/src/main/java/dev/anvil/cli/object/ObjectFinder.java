@@ -13,7 +13,7 @@ import io.grpc.StatusRuntimeException;
 record ObjectFinder(ObjectServiceClient objects) {
     TransferItem.StoredObject find(TransferLocation.Remote location, String versionId) {
         if (location.key().isEmpty()) {
-            throw isFolder(location);
+            throw needsRecursive(location);
         }
         try {
             return new TransferItem.StoredObject(
@@ -35,7 +35,9 @@ record ObjectFinder(ObjectServiceClient objects) {
             return new ClientFailure(location + " has no version " + versionId + ": `anvil ls --versions "
                     + ShellArgumentQuoter.of(location.toString()) + "` lists them");
         }
-        return hasContent(location.asFolder()) ? isFolder(location) : new ClientFailure(location + " does not exist");
+        return hasContent(location.asFolder())
+                ? needsRecursive(location)
+                : new ClientFailure(location + " does not exist");
     }
 
     private boolean hasContent(TransferLocation.Remote folder) {
@@ -50,7 +52,7 @@ record ObjectFinder(ObjectServiceClient objects) {
         }
     }
 
-    static ClientFailure isFolder(TransferLocation location) {
+    static ClientFailure needsRecursive(TransferLocation location) {
         return new ClientFailure(location + " is a folder: cp, mv and rm need -r for it");
     }
 

@@ -145,11 +145,11 @@ final class ObjectTransfer {
     private String uploadInParts(TransferItem.LocalFile file, TransferLocation.Remote target, String type)
             throws IOException, InterruptedException {
         file.requireUnchanged();
-        UploadPartSizes plan = new UploadPartSizes(file.size(), settings.partBytes());
+        UploadPartSizes sizes = new UploadPartSizes(file.size(), settings.partBytes());
         ResumableUploadIdStore resumableUploads = new ResumableUploadIdStore(System.getenv());
-        Path entry = resumableUploads.entry(server, target, file.path(), plan);
+        Path entry = resumableUploads.entry(server, target, file.path(), sizes);
         ParallelUpload upload =
-                new ParallelUpload(objects, target, file, plan, settings.parallel(), partStreams, progress);
+                new ParallelUpload(objects, target, file, sizes, settings.parallel(), partStreams, progress);
         Optional<String> savedId = resumableUploads.find(entry);
         Optional<Map<Integer, UploadedPartSummary>> uploadedParts = savedId.flatMap(upload::uploadedParts);
         String uploadId = uploadedParts.isPresent()

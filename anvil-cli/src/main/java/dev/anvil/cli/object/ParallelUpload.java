@@ -34,7 +34,7 @@ final class ParallelUpload {
     private final ObjectServiceClient objects;
     private final TransferLocation.Remote target;
     private final TransferItem.LocalFile source;
-    private final UploadPartSizes plan;
+    private final UploadPartSizes sizes;
     private final int parallelism;
     private final Semaphore streams;
     private final ProgressBar progress;
@@ -43,14 +43,14 @@ final class ParallelUpload {
             ObjectServiceClient objects,
             TransferLocation.Remote target,
             TransferItem.LocalFile source,
-            UploadPartSizes plan,
+            UploadPartSizes sizes,
             int parallelism,
             Semaphore streams,
             ProgressBar progress) {
         this.objects = objects;
         this.target = target;
         this.source = source;
-        this.plan = plan;
+        this.sizes = sizes;
         this.parallelism = parallelism;
         this.streams = streams;
         this.progress = progress;
@@ -75,10 +75,10 @@ final class ParallelUpload {
         try (FileChannel file = FileChannel.open(source.path(), StandardOpenOption.READ);
                 ExecutorService executor = Executors.newFixedThreadPool(parallelism)) {
             List<Future<UploadedPartSummary>> parts = new ArrayList<>();
-            for (int part = 1; part <= plan.parts(); part++) {
+            for (int part = 1; part <= sizes.parts(); part++) {
                 int number = part;
                 UploadedPartSummary uploaded = uploadedParts.get(number);
-                if (uploaded != null && uploaded.size() == plan.length(number)) {
+                if (uploaded != null && uploaded.size() == sizes.length(number)) {
                     progress.resume(uploaded.size());
                     parts.add(CompletableFuture.completedFuture(uploaded));
                 } else {
@@ -90,7 +90,7 @@ final class ParallelUpload {
                     completed.add(part.get());
                 }
             } catch (ExecutionException e) {
-                throw interrupted(e.getCause() == null ? e : e.getCause());
+                throw resumableFailure(e.getCause() == null ? e : e.getCause());
             } finally {
                 // After a failure or an interrupt, closing the executor must not wait for the remaining parts.
                 executor.shutdownNow();
@@ -114,13 +114,13 @@ final class ParallelUpload {
             throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             AtomicLong attemptBytes = new AtomicLong();
-            try (InputStream body = new Section(file, plan.offset(number), plan.length(number))) {
+            try (InputStream body = new FileSection(file, sizes.offset(number), sizes.length(number))) {
                 LongConsumer sent = bytes -> {
                     attemptBytes.addAndGet(bytes);
                     progress.accept(bytes);
                 };
                 return objects.putPart(
-                        target.bucket(), target.key(), uploadId, number, body, plan.length(number), sent);
+                        target.bucket(), target.key(), uploadId, number, body, sizes.length(number), sent);
             } catch (StatusRuntimeException e) {
                 progress.accept(-attemptBytes.get());
                 boolean temporary = e.getStatus().getCode() == Status.Code.UNAVAILABLE || SlowDownRetry.isThrottled(e);
@@ -132,7 +132,7 @@ final class ParallelUpload {
         }
     }
 
-    private static ClientFailure interrupted(Throwable cause) {
+    private static ClientFailure resumableFailure(Throwable cause) {
         return new ClientFailure(
                 "the upload was interrupted (" + ErrorMessageFormatter.of(cause)
                         + "); run the same command again to continue",
@@ -140,12 +140,12 @@ final class ParallelUpload {
     }
 
     /** A section of a file that several threads read. */
-    private static final class Section extends BulkInputStream {
+    private static final class FileSection extends BulkInputStream {
         private final FileChannel file;
         private final long end;
         private long position;
 
-        Section(FileChannel file, long offset, long length) {
+        FileSection(FileChannel file, long offset, long length) {
             this.file = file;
             this.position = offset;
             this.end = offset + length;

@@ -27,6 +27,6 @@ final class PutObjectCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        return transfers.single(TransferLocation.local(source), "", TransferLocation.Remote.of(target), false, false);
+        return transfers.copyOne(TransferLocation.local(source), "", TransferLocation.Remote.of(target), false);
     }
 }

@@ -50,7 +50,7 @@ public final class RemoveObjectsCommand implements Callable<Integer> {
     private final VersionOption version = new VersionOption();
 
     @Mixin
-    private final BulkTransferOptions folders = new BulkTransferOptions();
+    private final BulkTransferOptions bulkOptions = new BulkTransferOptions();
 
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
@@ -70,15 +70,16 @@ public final class RemoveObjectsCommand implements Callable<Integer> {
         }
         try (ProgressBar progress = ProgressBar.start("deleting");
                 GatewayConnection server = connection.open()) {
-            FolderTransfer.Settings settings = folders.settings(PARALLEL, output, progress);
+            FolderTransfer.Settings settings = bulkOptions.settings(PARALLEL, output, progress);
             ObjectTransfer objects = new ObjectTransfer(
                     server, new ObjectTransfer.Settings(null, UploadPartSizes.MIN_PART_BYTES, 1), progress);
             try (FolderTransfer transfer = new FolderTransfer(objects, settings, progress)) {
                 for (ObjectReference reference : targets) {
                     TransferLocation.Remote target = TransferLocation.Remote.of(reference);
+                    boolean isFolder = recursive
+                            && (transfer.delete(TransferFolder.of(target, server.objects())) || target.isFolder());
                     // With -r, the argument may also be a single object.
-                    if (!recursive
-                            || (!transfer.delete(TransferFolder.of(target, server.objects())) && !target.isFolder())) {
+                    if (!isFolder) {
                         removeObject(server.objects(), target, settings);
                     }
                 }
@@ -88,8 +89,8 @@ public final class RemoveObjectsCommand implements Callable<Integer> {
             }
         }
         output.show(
-                new Removal(removed, failed, folders.isDryRun()),
-                () -> (folders.isDryRun() ? "dry run: " : "")
+                new Removal(removed, failed, bulkOptions.isDryRun()),
+                () -> (bulkOptions.isDryRun() ? "dry run: " : "")
                         + HumanReadableText.count(removed, version.id().isEmpty() ? "object" : "version") + " removed");
         return failed == 0 ? 0 : 1;
     }
@@ -97,7 +98,7 @@ public final class RemoveObjectsCommand implements Callable<Integer> {
     private void removeObject(
             ObjectServiceClient objects, TransferLocation.Remote target, FolderTransfer.Settings settings) {
         if (target.key().isEmpty()) {
-            throw ObjectFinder.isFolder(target);
+            throw ObjectFinder.needsRecursive(target);
         }
         if (settings.excluded().test(target.key().substring(target.key().lastIndexOf('/') + 1))) {
             return;

@@ -29,12 +29,12 @@ final class ResumableUploadIdStore {
     }
 
     /** Returns the entry for the upload of a file to a target. */
-    Path entry(String server, TransferLocation.Remote target, Path source, UploadPartSizes plan) throws IOException {
+    Path entry(String server, TransferLocation.Remote target, Path source, UploadPartSizes sizes) throws IOException {
         // Another content can have the same size and time of modification, but not the same time of its status.
         Object changed = Files.getAttribute(source, "unix:ctime");
         FileTime modified = Files.getLastModifiedTime(source);
         String identity =
-                server + "\n" + target + "\n" + source.toRealPath() + "\n" + plan + "\n" + modified + "\n" + changed;
+                server + "\n" + target + "\n" + source.toRealPath() + "\n" + sizes + "\n" + modified + "\n" + changed;
         return folder.resolve(UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)) + ".env");
     }
 

@@ -32,12 +32,12 @@ public final class SyncCommand extends TransferCommand {
                     "Skip files that are older than their objects of the same size. Faster, but misses a rollback.")
     private boolean trustTimes;
 
-    SyncSkipCheck comparison() {
+    SyncSkipCheck skipCheck() {
         return new SyncSkipCheck(!checksum, trustTimes && !checksum, transfers.partBytes());
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        return transferFolder("copied", (transfer, from, to) -> transfer.sync(from, to, comparison(), delete));
+        return transferFolder("copied", (transfer, from, to) -> transfer.sync(from, to, skipCheck(), delete));
     }
 }

@@ -1,10 +1,10 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.model.crypto.Hashes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -32,14 +32,14 @@ record SyncSkipCheck(boolean trustDownloads, boolean trustOlderFiles, long partB
                     object.entry().etag().equals(copy.entry().etag());
                 case TransferItem.LocalFile file ->
                     (trustDownloads && wasDownloaded(file, object))
-                            || hasTag(file, object.entry().etag());
+                            || hasEtag(file, object.entry().etag());
                 default -> false;
             };
         }
         return source instanceof TransferItem.LocalFile file
                 && target instanceof TransferItem.StoredObject object
                 && ((trustOlderFiles && isOlder(file, object))
-                        || hasTag(file, object.entry().etag()));
+                        || hasEtag(file, object.entry().etag()));
     }
 
     /** A download gives the file the time of the object. */
@@ -55,46 +55,38 @@ record SyncSkipCheck(boolean trustDownloads, boolean trustOlderFiles, long partB
                 .isBefore(object.entry().lastModified());
     }
 
-    /** The tag of a multipart object depends on the size of its parts: ours, or that of the AWS CLI or of rclone. */
-    private boolean hasTag(TransferItem.LocalFile file, String etag) throws IOException {
+    /** The ETag of a multipart object depends on the size of its parts: ours, or that of the AWS CLI or rclone. */
+    private boolean hasEtag(TransferItem.LocalFile file, String etag) throws IOException {
         if (!etag.contains("-")) {
             try (InputStream in = Files.newInputStream(file.path())) {
                 return HexFormat.of().formatHex(md5(in, file.size())).equals(etag);
             }
         }
         for (long bytes : List.of(partBytes, 8L << 20, UploadPartSizes.MIN_PART_BYTES)) {
-            UploadPartSizes plan = new UploadPartSizes(Math.max(1, file.size()), bytes);
-            if (etag.endsWith("-" + plan.parts()) && etag.startsWith(md5OfParts(file, plan))) {
+            UploadPartSizes sizes = new UploadPartSizes(Math.max(1, file.size()), bytes);
+            if (etag.endsWith("-" + sizes.parts()) && etag.startsWith(md5OfParts(file, sizes))) {
                 return true;
             }
         }
         return false;
     }
 
-    private static String md5OfParts(TransferItem.LocalFile file, UploadPartSizes plan) throws IOException {
-        MessageDigest ofParts = newMd5();
+    private static String md5OfParts(TransferItem.LocalFile file, UploadPartSizes sizes) throws IOException {
+        MessageDigest ofParts = Hashes.digest("MD5");
         try (InputStream in = Files.newInputStream(file.path())) {
-            for (int part = 1; part <= plan.parts(); part++) {
-                ofParts.update(md5(in, plan.length(part)));
+            for (int part = 1; part <= sizes.parts(); part++) {
+                ofParts.update(md5(in, sizes.length(part)));
             }
         }
         return HexFormat.of().formatHex(ofParts.digest());
     }
 
     private static byte[] md5(InputStream in, long length) throws IOException {
-        MessageDigest digest = newMd5();
+        MessageDigest digest = Hashes.digest("MD5");
         byte[] buffer = new byte[BUFFER_BYTES];
         for (long left = length; left > 0; left -= buffer.length) {
             digest.update(buffer, 0, in.readNBytes(buffer, 0, (int) Math.min(left, buffer.length)));
         }
         return digest.digest();
-    }
-
-    private static MessageDigest newMd5() {
-        try {
-            return MessageDigest.getInstance("MD5");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has MD5", e);
-        }
     }
 }

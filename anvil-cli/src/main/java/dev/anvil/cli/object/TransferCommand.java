@@ -22,13 +22,13 @@ abstract class TransferCommand implements Callable<Integer> {
     TransferLocation target = new TransferLocation.Pipe();
 
     @Mixin
-    final BulkTransferOptions folders = new BulkTransferOptions();
+    final BulkTransferOptions bulkOptions = new BulkTransferOptions();
 
     @Mixin
     final TransferMixin transfers = new TransferMixin();
 
     /** Returns the exit code. */
     final int transferFolder(String verb, TransferMixin.FolderWork work) throws IOException, InterruptedException {
-        return transfers.folder(source, target, folders, verb, work);
+        return transfers.transferFolder(source, target, bulkOptions, verb, work);
     }
 }

@@ -57,6 +57,7 @@ final class TransferMixin {
                 throws IOException, InterruptedException;
     }
 
+    /** With {@code --part-size none}, no file is large enough for parts. */
     long partBytes() {
         return Math.max(UploadPartSizes.MIN_PART_BYTES, partBytes.orElse(Long.MAX_VALUE / 4));
     }
@@ -65,10 +66,22 @@ final class TransferMixin {
         return new ObjectTransfer.Settings(contentType, partBytes(), Math.clamp(parallel, 1, MAX_PARALLEL));
     }
 
-    /** Copies or moves one file or object, and returns the exit code. */
-    int single(TransferLocation source, String versionId, TransferLocation target, boolean move, boolean dryRun)
+    /** Copies one file or object, and returns the exit code. */
+    int copyOne(TransferLocation source, String versionId, TransferLocation target, boolean dryRun)
             throws IOException, InterruptedException {
-        requireObject(source, target);
+        return transferOne(source, versionId, target, false, dryRun);
+    }
+
+    /** Moves one file or object, and returns the exit code. */
+    int moveOne(TransferLocation source, TransferLocation target, boolean dryRun)
+            throws IOException, InterruptedException {
+        return transferOne(source, "", target, true, dryRun);
+    }
+
+    private int transferOne(
+            TransferLocation source, String versionId, TransferLocation target, boolean move, boolean dryRun)
+            throws IOException, InterruptedException {
+        requireOneInBucket(source, target);
         if (!versionId.isEmpty() && !(source instanceof TransferLocation.Remote)) {
             throw new ClientFailure("--version-id needs an object as the source, not " + source);
         }
@@ -109,7 +122,7 @@ final class TransferMixin {
     /** Returns the target with the name of the source if it is a folder. */
     private static TransferLocation inFolder(TransferLocation source, TransferLocation target) throws IOException {
         if (source instanceof TransferLocation.Local local && Files.isDirectory(local.path())) {
-            throw ObjectFinder.isFolder(source);
+            throw ObjectFinder.needsRecursive(source);
         }
         return switch (target) {
             case TransferLocation.Remote folder
@@ -123,7 +136,7 @@ final class TransferMixin {
 
     private static String nameOf(TransferLocation source) {
         return switch (source) {
-            case TransferLocation.Remote folder when folder.isFolder() -> throw ObjectFinder.isFolder(folder);
+            case TransferLocation.Remote folder when folder.isFolder() -> throw ObjectFinder.needsRecursive(folder);
             case TransferLocation.Remote object ->
                 object.key().substring(object.key().lastIndexOf('/') + 1);
             case TransferLocation.Local file -> String.valueOf(file.path().getFileName());
@@ -133,10 +146,10 @@ final class TransferMixin {
     }
 
     /** Returns the exit code. */
-    int folder(
+    int transferFolder(
             TransferLocation source, TransferLocation target, BulkTransferOptions options, String verb, FolderWork work)
             throws IOException, InterruptedException {
-        requireObject(source, target);
+        requireOneInBucket(source, target);
         for (TransferLocation location : List.of(source, target)) {
             if (location instanceof TransferLocation.Local file && Files.isRegularFile(file.path())) {
                 throw new ClientFailure(file + " is a file, not a folder");
@@ -157,7 +170,7 @@ final class TransferMixin {
         return totals.failed() == 0 ? 0 : 1;
     }
 
-    private static void requireObject(TransferLocation source, TransferLocation target) {
+    private static void requireOneInBucket(TransferLocation source, TransferLocation target) {
         if (!(source instanceof TransferLocation.Remote || target instanceof TransferLocation.Remote)) {
             boolean upload = !(source instanceof TransferLocation.Local local) || Files.exists(local.path());
             throw new ClientFailure("both " + source + " and " + target + " are on this machine. For a bucket write "

@@ -29,9 +29,9 @@ class SyncSkipCheckTest {
         Path file = Files.writeString(folder.resolve("a"), content);
         Instant uploaded = Files.getLastModifiedTime(file).toInstant().plus(Duration.ofDays(1));
         ObjectEntry object = new ObjectEntry("a", 3, MD5_OF_NEW, uploaded, "", Map.of(), "", "");
-        SyncSkipCheck comparison = CommandLine.populateCommand(new SyncCommand(), arguments.split(" "))
-                .comparison();
-        assertThat(comparison.isSame(TransferItem.LocalFile.read(file), new TransferItem.StoredObject("b", object, "")))
+        SyncSkipCheck skipCheck = CommandLine.populateCommand(new SyncCommand(), arguments.split(" "))
+                .skipCheck();
+        assertThat(skipCheck.isSame(TransferItem.LocalFile.read(file), new TransferItem.StoredObject("b", object, "")))
                 .isEqualTo(skipped);
     }
 }

@@ -8,7 +8,6 @@ import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
-import dev.anvil.client.TrafficStatistics;
 import dev.anvil.client.history.BucketHistory;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.GatewaySettings;
@@ -43,19 +42,6 @@ final class AdminHomeController {
      */
     public record RecentBucket(String name, @Nullable BucketUsageAndPermissions usage, boolean isBranch) {}
 
-    /** The sums of the last minutes. */
-    public record RecentTraffic(long requests, long failures, long sentBytes, long receivedBytes) {
-        static RecentTraffic of(List<TrafficStatistics> samples) {
-            return new RecentTraffic(
-                    samples.stream()
-                            .mapToLong(sample -> sample.requests().total())
-                            .sum(),
-                    samples.stream().mapToLong(TrafficStatistics::serverErrors).sum(),
-                    samples.stream().mapToLong(TrafficStatistics::sentBytes).sum(),
-                    samples.stream().mapToLong(TrafficStatistics::receivedBytes).sum());
-        }
-    }
-
     AdminHomeController(SignedInGatewayClient client, InstantSource clock, GatewaySettings settings) {
         this.client = client;
         this.settings = settings;
@@ -84,18 +70,18 @@ final class AdminHomeController {
 
     private DriveSpace addStatus(AdminServiceClient server, Model model) {
         ClusterInfo cluster = server.clusterView();
-        List<NodeInfo> members = ClusterController.members(cluster);
-        RecentTraffic traffic = RecentTraffic.of(server.traffic(clock.instant().minus(RECENT)));
-        DriveSpace space = DriveSpace.of(members);
+        List<NodeInfo> nodes = cluster.activeNodes();
+        TrafficTotals traffic = TrafficTotals.of(server.traffic(clock.instant().minus(RECENT)));
+        DriveSpace space = DriveSpace.of(nodes);
         model.addAttribute("region", cluster.region());
-        model.addAttribute("nodeCount", members.size());
+        model.addAttribute("nodeCount", nodes.size());
         model.addAttribute(
                 "driveCount",
-                members.stream().mapToLong(node -> node.drives().size()).sum());
+                nodes.stream().mapToLong(node -> node.drives().size()).sum());
         model.addAttribute(
                 "findings", ClusterHealthFinding.of(cluster, server.countTasks(), server.sweepState(), traffic));
         model.addAttribute("space", space);
-        model.addAttribute("redundancy", FailureTolerance.of(members).orElse(null));
+        model.addAttribute("redundancy", FailureTolerance.of(nodes).orElse(null));
         model.addAttribute("traffic", traffic);
         return space;
     }

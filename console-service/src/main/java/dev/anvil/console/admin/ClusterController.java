@@ -28,7 +28,6 @@ import org.springframework.web.bind.annotation.RequestParam;
 /** Nodes, drives and zones, and the repair of objects that lost some of their redundancy. */
 @Controller
 final class ClusterController {
-    private static final String DECOMMISSIONED = "decommissioned";
 
     private final SignedInGatewayClient client;
     private final InstantSource clock;
@@ -41,36 +40,27 @@ final class ClusterController {
     @GetMapping("/admin/cluster")
     String cluster(ConsoleSession session, Model model) {
         ClusterInfo cluster = client.administration(session).clusterView();
-        List<NodeInfo> members = members(cluster);
+        List<NodeInfo> nodes = cluster.activeNodes();
         List<NodeInfo.Drive> drives =
-                members.stream().flatMap(node -> node.drives().stream()).toList();
+                nodes.stream().flatMap(node -> node.drives().stream()).toList();
         model.addAttribute("region", cluster.region());
         model.addAttribute("warnings", cluster.warnings());
-        model.addAttribute("zones", Zone.of(members));
+        model.addAttribute("zones", Zone.of(nodes));
         model.addAttribute(
                 "retired",
-                cluster.nodes().stream()
-                        .filter(node -> node.state().equals(DECOMMISSIONED))
-                        .toList());
-        model.addAttribute("nodeCount", members.size());
+                cluster.nodes().stream().filter(NodeInfo::isDecommissioned).toList());
+        model.addAttribute("nodeCount", nodes.size());
         model.addAttribute(
                 "nodesAway",
-                members.stream().filter(node -> !node.state().equals("up")).count());
+                nodes.stream().filter(node -> !node.state().equals("up")).count());
         model.addAttribute("driveCount", drives.size());
         model.addAttribute(
                 "drivesAway",
                 drives.stream().filter(drive -> !drive.state().equals("up")).count());
-        model.addAttribute("space", DriveSpace.of(members));
-        model.addAttribute("redundancy", FailureTolerance.of(members).orElse(null));
+        model.addAttribute("space", DriveSpace.of(nodes));
+        model.addAttribute("redundancy", FailureTolerance.of(nodes).orElse(null));
         model.addAttribute("loopback", cluster.clusterAddress().startsWith("/ip4/127."));
         return "admin/cluster";
-    }
-
-    /** Returns the nodes that still belong to the cluster. */
-    static List<NodeInfo> members(ClusterInfo cluster) {
-        return cluster.nodes().stream()
-                .filter(node -> !node.state().equals(DECOMMISSIONED))
-                .toList();
     }
 
     /** Returns the content of the dialog that confirms the draining of a node. */
@@ -113,10 +103,8 @@ final class ClusterController {
             ConsoleSession session,
             Model model) {
         TaskCounts tasks = client.administration(session).countTasks();
-        long left = ClusterHealthFinding.count(tasks, "repair-blob", "pending")
-                + ClusterHealthFinding.count(tasks, "repair-blob", "running");
-        model.addAttribute("repairs", ProgressEstimate.of(clock.instant(), since, first, left));
-        model.addAttribute("failed", ClusterHealthFinding.count(tasks, "repair-blob", "dead-letter"));
+        model.addAttribute("repairs", ProgressEstimate.of(clock.instant(), since, first, tasks.openRepairs()));
+        model.addAttribute("failed", tasks.count("repair-blob", "dead-letter"));
         return "admin/progress :: repairs";
     }
 
@@ -165,7 +153,7 @@ final class ClusterController {
             HttpServletResponse response) {
         String done = switch (state) {
             case "draining" -> "The node is being drained";
-            case DECOMMISSIONED -> "The node was retired. You can stop it now";
+            case "decommissioned" -> "The node was retired. You can stop it now";
             case "up" -> "The node is in service again";
             default ->
                 throw new ProblemException(

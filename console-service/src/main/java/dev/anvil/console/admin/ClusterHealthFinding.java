@@ -11,17 +11,19 @@ import dev.anvil.console.page.TemplateValueFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Something that an administrator should know about.
+ * A problem of the cluster, or a notice about it, on the home page of administrators.
  *
  * @param href the page with the details
  */
 public record ClusterHealthFinding(Level level, String title, String explanation, String href) {
     private static final TemplateValueFormatter FORMAT = new TemplateValueFormatter();
     private static final Set<String> UNREACHABLE_STATES = Set.of("suspect", "down", "lost");
-    private static final double MANY_ERRORS = 0.01;
+    private static final String CLUSTER_PAGE = "/admin/cluster";
+    private static final double MAX_FAILURE_RATIO = 0.01;
     private static final int MAX_SHOWN = 8;
 
     /** The name of the level is part of a CSS class. */
@@ -37,44 +39,15 @@ public record ClusterHealthFinding(Level level, String title, String explanation
      * @param recent the traffic of the last minutes
      */
     static List<ClusterHealthFinding> of(
-            ClusterInfo cluster, TaskCounts tasks, SweepState sweep, AdminHomeController.RecentTraffic recent) {
+            ClusterInfo cluster, TaskCounts tasks, SweepState sweep, TrafficTotals recent) {
         List<ClusterHealthFinding> findings = new ArrayList<>();
         List<NodeInfo> nodes = cluster.nodes();
-        String risk = FailureTolerance.of(nodes)
-                .map(tolerance -> " " + tolerance.summary() + ".")
-                .orElse("");
-        for (NodeInfo node : nodes) {
-            if (UNREACHABLE_STATES.contains(node.state())) {
-                findings.add(new ClusterHealthFinding(
-                        Level.BAD,
-                        "Node " + node.label() + " does not answer",
-                        node.drives().isEmpty()
-                                ? "Other nodes serve its clients. Check the machine and its network."
-                                : "Start the node again, or retire it if it is lost." + risk,
-                        "/admin/cluster"));
-            } else if (!node.state().equals("decommissioned")) {
-                addDriveFindings(node, risk, findings);
-            }
-            if (node.state().equals("draining") && !node.drives().isEmpty() && count(tasks, "drain", "pending") > 0) {
-                DrainFeasibility.of(node, nodes)
-                        .obstacle()
-                        .ifPresent(obstacle -> findings.add(new ClusterHealthFinding(
-                                Level.WARN,
-                                "The drain of node " + node.label() + " cannot finish",
-                                obstacle,
-                                "/admin/cluster")));
-            }
-        }
-        if (findings.stream().noneMatch(finding -> finding.level() == Level.BAD)) {
-            FailureTolerance.of(nodes)
-                    .filter(tolerance -> tolerance.disks() == 0 || tolerance.missingDrives() > 0)
-                    .ifPresent(tolerance -> findings.add(redundancyFinding(tolerance, nodes)));
-        }
+        addNodeFindings(nodes, tasks, findings);
         cluster.warnings()
                 .forEach(warning -> findings.add(
-                        new ClusterHealthFinding(Level.WARN, "Warning of the cluster", warning, "/admin/cluster")));
+                        new ClusterHealthFinding(Level.WARN, "Warning of the cluster", warning, CLUSTER_PAGE)));
         addSpaceFinding(DriveSpace.of(nodes), findings);
-        if (recent.failures() > recent.requests() * MANY_ERRORS) {
+        if (recent.failures() > recent.requests() * MAX_FAILURE_RATIO) {
             findings.add(new ClusterHealthFinding(
                     Level.BAD,
                     FORMAT.count(recent.failures(), "request", "requests") + " failed in the last five minutes",
@@ -89,7 +62,7 @@ public record ClusterHealthFinding(Level level, String title, String explanation
                             + " then run `anvil admin sweep resume`.",
                     "/admin/tasks"));
         }
-        long failed = count(tasks, "", "dead-letter");
+        long failed = tasks.count("", "dead-letter");
         if (failed > 0) {
             findings.add(new ClusterHealthFinding(
                     Level.WARN,
@@ -97,16 +70,49 @@ public record ClusterHealthFinding(Level level, String title, String explanation
                     "See the errors and retry them.",
                     "/admin/tasks?state=dead-letter"));
         }
-        long repairs = count(tasks, "repair-blob", "pending") + count(tasks, "repair-blob", "running");
+        long repairs = tasks.openRepairs();
         if (repairs > 0) {
             findings.add(new ClusterHealthFinding(
                     Level.INFO,
                     "Restoring the redundancy of " + FORMAT.count(repairs, "file", "files"),
                     "They survive fewer failures until then. The repair needs no action.",
-                    "/admin/cluster"));
+                    CLUSTER_PAGE));
         }
         findings.sort(Comparator.comparing(ClusterHealthFinding::level));
         return findings.stream().limit(MAX_SHOWN).toList();
+    }
+
+    private static void addNodeFindings(List<NodeInfo> nodes, TaskCounts tasks, List<ClusterHealthFinding> findings) {
+        Optional<FailureTolerance> redundancy = FailureTolerance.of(nodes);
+        String risk =
+                redundancy.map(tolerance -> " " + tolerance.summary() + ".").orElse("");
+        for (NodeInfo node : nodes) {
+            if (UNREACHABLE_STATES.contains(node.state())) {
+                findings.add(new ClusterHealthFinding(
+                        Level.BAD,
+                        "Node " + node.label() + " does not answer",
+                        node.drives().isEmpty()
+                                ? "Other nodes serve its clients. Check the machine and its network."
+                                : "Start the node again, or retire it if it is lost." + risk,
+                        CLUSTER_PAGE));
+            } else if (!node.isDecommissioned()) {
+                addDriveFindings(node, risk, findings);
+            }
+            if (node.state().equals("draining") && !node.drives().isEmpty() && tasks.count("drain", "pending") > 0) {
+                DrainFeasibility.of(node, nodes)
+                        .obstacle()
+                        .ifPresent(obstacle -> findings.add(new ClusterHealthFinding(
+                                Level.WARN,
+                                "The drain of node " + node.label() + " cannot finish",
+                                obstacle,
+                                CLUSTER_PAGE)));
+            }
+        }
+        if (findings.stream().noneMatch(finding -> finding.level() == Level.BAD)) {
+            redundancy
+                    .filter(tolerance -> tolerance.disks() == 0 || tolerance.missingDrives() > 0)
+                    .ifPresent(tolerance -> findings.add(redundancyFinding(tolerance, nodes)));
+        }
     }
 
     /** Every installation begins on one disk, which is not a fault. With more disks, their owner expects redundancy. */
@@ -121,13 +127,13 @@ public record ClusterHealthFinding(Level level, String title, String explanation
                     Level.INFO,
                     "Anvil runs on a single disk",
                     "If this disk fails, the files are lost. For important data, use several drives, each on a disk of its own.",
-                    "/admin/cluster");
+                    CLUSTER_PAGE);
         }
         return new ClusterHealthFinding(
                 Level.WARN,
                 tolerance.disks() == 0 ? "The failure of one disk can lose files" : "The redundancy is reduced",
                 tolerance.limits(),
-                "/admin/cluster");
+                CLUSTER_PAGE);
     }
 
     private static void addDriveFindings(NodeInfo node, String risk, List<ClusterHealthFinding> findings) {
@@ -136,7 +142,7 @@ public record ClusterHealthFinding(Level level, String title, String explanation
                     Level.BAD,
                     "No other node reaches the drives of node " + node.label(),
                     "They add no redundancy. Open the port that `anvil status` names on this node, or correct its address.",
-                    "/admin/cluster"));
+                    CLUSTER_PAGE));
         }
         node.drives().stream()
                 .filter(drive -> drive.state().equals("down"))
@@ -154,7 +160,7 @@ public record ClusterHealthFinding(Level level, String title, String explanation
                     FORMAT.count(full, "drive", "drives") + " of " + node.label()
                             + (full == 1 ? " is full" : " are full"),
                     "Files can still be read and deleted. Free some space on the disks, or add drives.",
-                    "/admin/cluster"));
+                    CLUSTER_PAGE));
         }
     }
 
@@ -167,16 +173,7 @@ public record ClusterHealthFinding(Level level, String title, String explanation
                             : "Only " + FORMAT.bytes(space.freeBytes()) + " are free",
                     "Anvil uses " + FORMAT.bytes(space.usedBytes()) + ", other data and reserves "
                             + FORMAT.bytes(space.otherBytes()) + ". Delete something, or add drives.",
-                    "/admin/cluster"));
+                    CLUSTER_PAGE));
         }
-    }
-
-    /** Returns the number of tasks. An empty type means all types. */
-    static long count(TaskCounts tasks, String type, String state) {
-        return tasks.counts().stream()
-                .filter(count -> count.state().equals(state)
-                        && (type.isEmpty() || count.type().equals(type)))
-                .mapToLong(TaskCounts.Count::count)
-                .sum();
     }
 }

@@ -23,7 +23,7 @@ final class DriveController {
     private final SignedInGatewayClient client;
     private final InstantSource clock;
 
-    private record Located(NodeInfo node, NodeInfo.Drive drive) {}
+    private record DriveOfNode(NodeInfo node, NodeInfo.Drive drive) {}
 
     DriveController(SignedInGatewayClient client, InstantSource clock) {
         this.client = client;
@@ -32,9 +32,8 @@ final class DriveController {
 
     @GetMapping("/admin/cluster/drives/{id}")
     String drive(@PathVariable String id, ConsoleSession session, Model model) {
-        List<NodeInfo> nodes =
-                ClusterController.members(client.administration(session).clusterView());
-        Located found = find(nodes, id)
+        List<NodeInfo> nodes = client.administration(session).clusterView().activeNodes();
+        DriveOfNode found = find(nodes, id)
                 .orElseThrow(() -> new ProblemException(
                         HttpStatus.NOT_FOUND,
                         "The drive is unknown",
@@ -65,8 +64,8 @@ final class DriveController {
             ConsoleSession session,
             Model model) {
         AdminServiceClient server = client.administration(session);
-        List<NodeInfo> nodes = ClusterController.members(server.clusterView());
-        Optional<Located> missing =
+        List<NodeInfo> nodes = server.clusterView().activeNodes();
+        Optional<DriveOfNode> missing =
                 find(nodes, id).filter(found -> !found.drive().isReadable());
         if (missing.isEmpty()) {
             return "admin/progress :: driveChanged";
@@ -91,11 +90,11 @@ final class DriveController {
     }
 
     /** A drive that was moved may be listed for its former node, too. */
-    private static Optional<Located> find(List<NodeInfo> nodes, String id) {
+    private static Optional<DriveOfNode> find(List<NodeInfo> nodes, String id) {
         return nodes.stream()
                 .flatMap(node -> node.drives().stream()
                         .filter(drive -> drive.driveId().equals(id))
-                        .map(drive -> new Located(node, drive)))
+                        .map(drive -> new DriveOfNode(node, drive)))
                 .reduce((one, other) -> one.drive().isReadable() ? one : other);
     }
 }

@@ -59,7 +59,7 @@ record FolderPermission(Level level, String bucket, String prefix) {
         return new ProblemException(HttpStatus.BAD_REQUEST, title, explanation);
     }
 
-    /** Returns the grant whose document has exactly this content. */
+    /** Returns the permission whose document has exactly this content. */
     static Optional<FolderPermission> recognise(JsonNode policy) {
         String resource = policy.at("/Statement/0/Resource").asString("");
         int slash = resource.indexOf('/');
@@ -70,7 +70,8 @@ record FolderPermission(Level level, String bucket, String prefix) {
         String prefix = resource.substring(slash + 1, resource.length() - 1).replaceAll("\\$\\{([$?])}", "$1");
         return Arrays.stream(Level.values())
                 .map(level -> new FolderPermission(level, bucket, prefix))
-                .filter(grant -> JsonMapper.shared().readTree(grant.document()).equals(policy))
+                .filter(permission ->
+                        JsonMapper.shared().readTree(permission.document()).equals(policy))
                 .findFirst();
     }
 

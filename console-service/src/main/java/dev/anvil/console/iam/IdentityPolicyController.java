@@ -98,9 +98,9 @@ final class IdentityPolicyController {
             @RequestParam(defaultValue = "") String folder,
             SelectedAccount account,
             HttpServletResponse response) {
-        FolderPermission grant = FolderPermission.of(level, bucket, folder);
-        account.identities().addPolicy(IamIdentityType.of(kinds), name, grant.name(), grant.document());
-        FlashMessage.success(response, name + " may " + grant.text());
+        FolderPermission permission = FolderPermission.of(level, bucket, folder);
+        account.identities().addPolicy(IamIdentityType.of(kinds), name, permission.name(), permission.document());
+        FlashMessage.success(response, name + " may " + permission.text());
         return "redirect:/access/{kinds}/{name}";
     }
 

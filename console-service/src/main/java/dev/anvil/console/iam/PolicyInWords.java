@@ -20,19 +20,18 @@ public record PolicyInWords(String name, List<String> sentences) {
 
     static PolicyInWords of(String name, String document) {
         JsonNode policy = JsonMapper.shared().readTree(document);
-        List<JsonNode> statements = items(policy.path("Statement")).toList();
-        Stream<String> more = Stream.of("And " + (statements.size() - MAX_STATEMENTS) + " more")
-                .filter(_ -> statements.size() > MAX_STATEMENTS);
         return new PolicyInWords(
                 name,
                 FolderPermission.recognise(policy)
-                        .map(grant -> List.of("May " + grant.text()))
-                        .orElseGet(() -> Stream.concat(
-                                        statements.stream()
-                                                .limit(MAX_STATEMENTS)
-                                                .map(PolicyInWords::sentence),
-                                        more)
-                                .toList()));
+                        .map(permission -> List.of("May " + permission.text()))
+                        .orElseGet(
+                                () -> sentences(items(policy.path("Statement")).toList())));
+    }
+
+    private static List<String> sentences(List<JsonNode> statements) {
+        Stream<String> first = statements.stream().limit(MAX_STATEMENTS).map(PolicyInWords::sentence);
+        int omitted = statements.size() - MAX_STATEMENTS;
+        return (omitted > 0 ? Stream.concat(first, Stream.of("And " + omitted + " more")) : first).toList();
     }
 
     private static String sentence(JsonNode statement) {

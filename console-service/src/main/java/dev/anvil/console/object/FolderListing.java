@@ -56,30 +56,31 @@ public record FolderListing(
      */
     private static FolderListing search(FolderQuery query, String after, S3Client client) {
         List<ListingEntry> found = new ArrayList<>();
-        ObjectSearchCursor position = null;
+        ObjectSearchCursor cursor = null;
         String next = null;
-        if (!ObjectSearchCursor.isPosition(after)) {
+        if (!ObjectSearchCursor.isCursor(after)) {
             FolderListing beginning = existing(query, after, client);
             found.addAll(beginning.entries);
             next = beginning.next;
         }
         if (next == null) {
             ObjectSearchCursor start =
-                    ObjectSearchCursor.isPosition(after) ? ObjectSearchCursor.parse(after) : ObjectSearchCursor.START;
-            RecursiveListingPage scan = RecursiveListingPage.of(query.folder(), start.token(), client);
+                    ObjectSearchCursor.isCursor(after) ? ObjectSearchCursor.parse(after) : ObjectSearchCursor.START;
+            RecursiveListingPage page = RecursiveListingPage.of(query.folder(), start.token(), client);
             String prefix = query.folder().prefix() + query.filter();
-            scan.matches(query.filter(), start.key()).stream()
+            // Leaves out the entries that the listing by prefix has found.
+            page.matches(query.filter(), start.key()).stream()
                     .filter(entry ->
                             !entry.key().startsWith(prefix) || entry.parent().length() > prefix.length())
                     .forEach(found::add);
-            position = start.after(scan);
-            next = scan.next() == null ? null : position.text();
+            cursor = start.after(page);
+            next = page.next() == null ? null : cursor.text();
         }
         boolean sorted = query.order() != SortOrder.NAME;
         if (sorted) {
             found.sort(query.order().entries());
         }
-        return new FolderListing(found, next, sorted && next != null && !found.isEmpty(), position);
+        return new FolderListing(found, next, sorted && next != null && !found.isEmpty(), cursor);
     }
 
     /** Lists the first files in a folder and below it that an undeletion would bring back. */

@@ -29,7 +29,6 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
-import org.springframework.web.util.UriComponentsBuilder;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
@@ -163,10 +162,10 @@ final class ObjectPageController {
                 .key(key)
                 .legalHold(lock -> lock.status(hold ? ObjectLockLegalHoldStatus.ON : ObjectLockLegalHoldStatus.OFF)));
         FlashMessage.success(response, "Saved the retention");
-        return page(bucket, key);
+        return redirectTo(bucket, key);
     }
 
-    /** Returns a fragment with a link that anybody can open until it expires. */
+    /** Returns a fragment with a link that works without credentials until it expires. */
     @GetMapping("/buckets/{bucket}/object/share")
     String share(
             @PathVariable String bucket,
@@ -192,13 +191,7 @@ final class ObjectPageController {
         return Map.of("url", link.url(), "expires", link.expires().toString());
     }
 
-    /** Returns a redirect to the page of an object. */
-    static String page(String bucket, String key) {
-        return "redirect:"
-                + UriComponentsBuilder.fromPath("/buckets/{bucket}/object")
-                        .queryParam("key", "{key}")
-                        .encode()
-                        .buildAndExpand(bucket, key)
-                        .toUriString();
+    static String redirectTo(String bucket, String key) {
+        return "redirect:" + Folder.of(bucket, key).objectPage(key);
     }
 }

@@ -17,8 +17,8 @@ public record ObjectSearchCursor(long files, String token, String key) {
     /** A page searches this many files by itself, and then asks whether to continue. */
     private static final int AUTOMATIC_FILES = 50_000;
 
-    /** Tokens contain no spaces. */
-    static boolean isPosition(String text) {
+    /** Tells the text of a cursor from a continuation token of S3, which contains no spaces. */
+    static boolean isCursor(String text) {
         return text.contains(" ");
     }
 
@@ -34,11 +34,11 @@ public record ObjectSearchCursor(long files, String token, String key) {
         return files + " " + token + " " + key;
     }
 
-    ObjectSearchCursor after(RecursiveListingPage scan) {
+    ObjectSearchCursor after(RecursiveListingPage page) {
         return new ObjectSearchCursor(
-                files + scan.files(),
-                scan.next() == null ? "" : scan.next(),
-                scan.objects().isEmpty() ? key : scan.objects().getLast().key());
+                files + page.files(),
+                page.next() == null ? "" : page.next(),
+                page.objects().isEmpty() ? key : page.objects().getLast().key());
     }
 
     /** Returns whether the search waits for a click here. */

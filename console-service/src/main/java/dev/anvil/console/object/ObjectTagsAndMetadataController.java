@@ -54,7 +54,7 @@ final class ObjectTagsAndMetadataController {
         s3.as(session)
                 .putObjectTagging(request -> request.bucket(bucket).key(key).tagging(set -> set.tagSet(tagSet)));
         FlashMessage.success(response, "Saved the tags");
-        return ObjectPageController.page(bucket, key);
+        return ObjectPageController.redirectTo(bucket, key);
     }
 
     /**
@@ -97,7 +97,7 @@ final class ObjectTagsAndMetadataController {
                     .accessControlPolicy(policy -> policy.owner(access.owner()).grants(access.grants())));
         }
         FlashMessage.success(response, "Saved the metadata");
-        return ObjectPageController.page(bucket, key);
+        return ObjectPageController.redirectTo(bucket, key);
     }
 
     private static void require(Pattern allowed, String text, String explanation) {

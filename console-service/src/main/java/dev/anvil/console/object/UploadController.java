@@ -58,15 +58,11 @@ final class UploadController {
             throw new ProblemException(HttpStatus.BAD_REQUEST, "Too many files", "Reload the page and try again.");
         }
         S3Client client = s3.as(session);
-        return keys.isEmpty()
-                        || isUnused(
-                                client,
-                                bucket,
-                                keys.stream()
-                                        .reduce(UploadController::commonPrefix)
-                                        .orElseThrow())
-                ? List.of()
-                : keys.stream().filter(key -> exists(client, bucket, key)).toList();
+        String prefix = keys.stream().reduce(UploadController::commonPrefix).orElse("");
+        if (keys.isEmpty() || isUnused(client, bucket, prefix)) {
+            return List.of();
+        }
+        return keys.stream().filter(key -> exists(client, bucket, key)).toList();
     }
 
     private static String commonPrefix(String first, String second) {
@@ -158,7 +154,7 @@ final class UploadController {
             @PathVariable String upload,
             @RequestParam String key,
             ConsoleSession session) {
-        return stored(s3.as(session), bucket, key, upload).stream()
+        return storedParts(s3.as(session), bucket, key, upload).stream()
                 .map(part -> new StoredPart(part.partNumber(), part.size()))
                 .toList();
     }
@@ -171,7 +167,7 @@ final class UploadController {
             @RequestParam(defaultValue = "false") boolean keep,
             ConsoleSession session) {
         S3Client client = s3.as(session);
-        List<CompletedPart> parts = stored(client, bucket, key, upload).stream()
+        List<CompletedPart> parts = storedParts(client, bucket, key, upload).stream()
                 .map(part -> CompletedPart.builder()
                         .partNumber(part.partNumber())
                         .eTag(part.eTag())
@@ -202,7 +198,7 @@ final class UploadController {
         throw refusal;
     }
 
-    private static List<Part> stored(S3Client client, String bucket, String key, String upload) {
+    private static List<Part> storedParts(S3Client client, String bucket, String key, String upload) {
         return client.listPartsPaginator(list -> list.bucket(bucket).key(key).uploadId(upload)).parts().stream()
                 .toList();
     }

@@ -121,7 +121,7 @@ final class VersionController {
                         .destinationBucket(bucket)
                         .destinationKey(key));
         FlashMessage.success(response, "Restored this version. It is the newest one now");
-        return ObjectPageController.page(bucket, key);
+        return ObjectPageController.redirectTo(bucket, key);
     }
 
     /** Deletes one version for good. If it is a delete marker, the object appears again. */
@@ -139,6 +139,6 @@ final class VersionController {
         FlashMessage.success(response, marker ? "Restored " + Folder.nameOf(key) : "Deleted the version");
         return VersionEntry.list(client, bucket, key).isEmpty()
                 ? "redirect:" + new FolderQuery(Folder.of(bucket, key), "", SortOrder.NAME, false).page()
-                : ObjectPageController.page(bucket, key);
+                : ObjectPageController.redirectTo(bucket, key);
     }
 }

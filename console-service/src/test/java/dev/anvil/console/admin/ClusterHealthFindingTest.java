@@ -40,10 +40,7 @@ class ClusterHealthFindingTest {
 
     private static List<ClusterHealthFinding> of(TaskCounts tasks, SweepState sweep, RegisteredService... services) {
         return ClusterHealthFinding.of(
-                new ClusterInfo("", "r", List.of(services), List.of()),
-                tasks,
-                sweep,
-                AdminHomeController.RecentTraffic.of(List.of()));
+                new ClusterInfo("", "r", List.of(services), List.of()), tasks, sweep, TrafficTotals.of(List.of()));
     }
 
     @Test

@@ -17,4 +17,9 @@ public record ClusterInfo(
     public List<NodeInfo> nodes() {
         return NodeInfo.of(services);
     }
+
+    /** Returns the nodes that are not decommissioned. */
+    public List<NodeInfo> activeNodes() {
+        return nodes().stream().filter(node -> !node.isDecommissioned()).toList();
+    }
 }

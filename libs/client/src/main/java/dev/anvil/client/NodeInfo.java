@@ -162,6 +162,10 @@ public record NodeInfo(
         return location;
     }
 
+    public boolean isDecommissioned() {
+        return state.equals("decommissioned");
+    }
+
     public boolean hasUnreachableDrives() {
         return drives.stream().anyMatch(Drive::isUnreachable);
     }

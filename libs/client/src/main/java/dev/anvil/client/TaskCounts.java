@@ -17,4 +17,18 @@ public record TaskCounts(List<Count> counts, long outbox) {
                         .toList(),
                 response.getOutbox());
     }
+
+    /** Returns the number of tasks in a state. An empty type means all types. */
+    public long count(String type, String state) {
+        return counts.stream()
+                .filter(count -> count.state().equals(state)
+                        && (type.isEmpty() || count.type().equals(type)))
+                .mapToLong(Count::count)
+                .sum();
+    }
+
+    /** Returns the number of repairs that wait or run. */
+    public long openRepairs() {
+        return count("repair-blob", "pending") + count("repair-blob", "running");
+    }
 }
