@@ -1,5 +1,6 @@
 package dev.anvil.console.page;
 
+import dev.anvil.client.ShellArgumentQuoter;
 import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.model.PointInTime;
 import java.time.Duration;
@@ -40,6 +41,11 @@ public final class TemplateValueFormatter {
     public String initial(String name) {
         String own = name.substring(name.lastIndexOf('/') + 1);
         return own.isEmpty() ? "?" : Character.toString(own.codePointAt(0)).toUpperCase(Locale.ROOT);
+    }
+
+    /** Quotes a key for a suggested command, because another person may have chosen it. */
+    public String shellArgument(String text) {
+        return ShellArgumentQuoter.of(text);
     }
 
     /** Formats a time in UTC. Scripts replace the text of {@code <time>} by the time in the reader's zone. */

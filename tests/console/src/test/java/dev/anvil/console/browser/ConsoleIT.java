@@ -400,6 +400,16 @@ class ConsoleIT {
     }
 
     @Test
+    void theNameOfAFileCannotAddToItsSuggestedCommand() {
+        signIn();
+        createBucket("quoted-names");
+        upload("a';id;'.txt", "content");
+        link("a';id;'.txt").click();
+
+        assertThat(page.locator("main")).containsText("aws s3 cp 's3://quoted-names/a'\\'';id;'\\''.txt' . ");
+    }
+
+    @Test
     void renamesFilesAndDownloadsFoldersAsZip() throws IOException {
         signIn();
         createBucket("folders");
