@@ -240,9 +240,12 @@ begin
         then null else coalesce(string_agg(
             uuid_send(version_id) || int8send(size) || timestamptz_send(modified) || textsend(concat_ws(
                 chr(1), etag, coalesce(attributes ->> 'storageClass', ''),
-                case when jsonb_array_length(checksums) > 1 then checksums::text
-                    else coalesce(checksums -> 0 ->> 'algorithm', '') end,
-                checksums -> 0 ? 'parts' is true, key)) || '\x00'::bytea,
+                case when jsonb_array_length(checksums) > 1
+                    then (select concat_ws(chr(1), string_agg(c ->> 'algorithm', ','), bool_or(c ? 'parts'))
+                        from jsonb_array_elements(checksums) c)
+                    when checksums -> 0 ? 'parts' then (checksums -> 0 ->> 'algorithm') || chr(1) || 't'
+                    else coalesce((checksums -> 0 ->> 'algorithm') || chr(1), chr(1)) end,
+                key)) || '\x00'::bytea,
             ''::bytea), ''::bytea) end
         from (
             select * from object_version

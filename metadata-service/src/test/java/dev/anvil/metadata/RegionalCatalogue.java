@@ -20,6 +20,7 @@ import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.ServedDatabase;
 import dev.anvil.metadata.history.HistoryExpiry;
+import dev.anvil.metadata.listing.GatewayListings;
 import dev.anvil.metadata.listing.ObjectLister;
 import dev.anvil.metadata.multipart.MultipartUploadCompleter;
 import dev.anvil.metadata.multipart.MultipartUploadStore;
@@ -72,7 +73,7 @@ public final class RegionalCatalogue implements AutoCloseable {
     public final ObjectVersionFinder lookups;
     public final ObjectVersionDeleter deletions;
     public final ObjectTagAclAndLockUpdater updates;
-    public final ObjectLister listings;
+    public final GatewayListings listings;
     public final MultipartUploadStore uploads;
     public final MultipartUploadCompleter completions;
     public final BlobPlacementStore blobs;
@@ -97,7 +98,7 @@ public final class RegionalCatalogue implements AutoCloseable {
         lookups = new ObjectVersionFinder(database);
         deletions = new ObjectVersionDeleter(database, parameters, InstantSource.system());
         updates = new ObjectTagAclAndLockUpdater(database);
-        listings = new ObjectLister(database);
+        listings = new GatewayListings(new ObjectLister(database));
         uploads = new MultipartUploadStore(database, parameters, InstantSource.system());
         completions = new MultipartUploadCompleter(database, parameters);
         blobs = new BlobPlacementStore(database, rules);

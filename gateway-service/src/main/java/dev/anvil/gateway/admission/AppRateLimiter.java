@@ -21,7 +21,7 @@ public final class AppRateLimiter {
     private final long nanosPerRequest;
     private final LongSupplier clock;
     private final Cache<AppId, AtomicLong> usedUpTo =
-            Caffeine.newBuilder().maximumSize(MAX_APPS).build();
+            Caffeine.newBuilder().executor(Runnable::run).maximumSize(MAX_APPS).build();
 
     /** @param perSecond 0 for no limit */
     public AppRateLimiter(int perSecond, LongSupplier clock) {

@@ -39,6 +39,7 @@ public final class QuotaGuard {
 
     private static <K> Cache<K, EstimatedUsage> newCache(Ticker ticker) {
         return Caffeine.newBuilder()
+                .executor(Runnable::run)
                 .maximumSize(MAX_ENTRIES)
                 .expireAfterWrite(MAX_AGE)
                 .ticker(ticker)

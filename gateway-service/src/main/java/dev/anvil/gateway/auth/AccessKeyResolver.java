@@ -43,13 +43,20 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
      * Weak keys: an entry is removed when the credential that it was created from is no longer used. Soft values: the
      * garbage collector can remove them together with the keys.
      */
-    private final LoadingCache<Credential, Caller.App> users =
-            Caffeine.newBuilder().weakKeys().softValues().build(this::loadUser);
+    private final LoadingCache<Credential, Caller.App> users = Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .weakKeys()
+            .softValues()
+            .build(this::loadUser);
 
-    private final LoadingCache<Role, EffectivePermissions> rolePermissions =
-            Caffeine.newBuilder().weakKeys().softValues().build(role -> permissions(role.policies()));
+    private final LoadingCache<Role, EffectivePermissions> rolePermissions = Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .weakKeys()
+            .softValues()
+            .build(role -> permissions(role.policies()));
 
     private final LoadingCache<StsSession, SessionState> sessions = Caffeine.newBuilder()
+            .executor(Runnable::run)
             .weakKeys()
             .softValues()
             .expireAfterAccess(Duration.ofMinutes(1))

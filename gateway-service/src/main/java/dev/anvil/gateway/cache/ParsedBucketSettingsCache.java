@@ -15,7 +15,12 @@ public final class ParsedBucketSettingsCache<T> {
 
     /** @param parser must not reference the bucket in its result, otherwise neither would be garbage collected */
     public ParsedBucketSettingsCache(Function<Bucket, T> parser) {
-        parsed = Caffeine.newBuilder().weakKeys().softValues().build(parser::apply);
+        // The default executor would wake another thread after every few reads.
+        parsed = Caffeine.newBuilder()
+                .executor(Runnable::run)
+                .weakKeys()
+                .softValues()
+                .build(parser::apply);
     }
 
     public T of(Bucket bucket) {

@@ -7,26 +7,13 @@ import dev.anvil.model.RegionName;
 import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import jakarta.servlet.http.HttpServletRequest;
-import java.util.ArrayList;
-import java.util.Enumeration;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** The values of a request, which are read from the servlet API once. */
 record IncomingRequest(
         String method, String rawPath, QueryParameters parameters, RequestHeaders headers, RequestOrigin origin) {
     static IncomingRequest of(HttpServletRequest request, String scheme, String client, RegionName region) {
-        Map<String, List<String>> fields = new LinkedHashMap<>();
-        for (Enumeration<String> names = request.getHeaderNames(); names.hasMoreElements(); ) {
-            String name = names.nextElement();
-            List<String> values = new ArrayList<>(1);
-            for (Enumeration<String> all = request.getHeaders(name); all.hasMoreElements(); ) {
-                values.add(HeaderEncoding.fromWire(all.nextElement()));
-            }
-            fields.put(name, values);
-        }
-        RequestHeaders headers = RequestHeaders.of(fields);
+        RequestHeaders headers = TomcatInternalsValve.headers(request);
         String path = request.getRequestURI();
         String host = headers.first("host").orElse("");
         return new IncomingRequest(

@@ -1,7 +1,6 @@
 package dev.anvil.gateway.http;
 
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.random.RandomGenerator;
 import org.springframework.stereotype.Component;
 
@@ -17,7 +16,7 @@ final class RequestIdGenerator {
     }
 
     String next() {
-        return HexFormat.of().toHexDigits(random.nextLong()).toUpperCase(Locale.ROOT);
+        return HexFormat.of().withUpperCase().toHexDigits(random.nextLong());
     }
 
     /** The value of {@code x-amz-id-2}. */

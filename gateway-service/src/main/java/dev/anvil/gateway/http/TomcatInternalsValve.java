@@ -3,6 +3,7 @@ package dev.anvil.gateway.http;
 import dev.anvil.runtime.http.ClientConnectionActivity;
 import dev.anvil.runtime.http.ConnectionActivityValve;
 import dev.anvil.runtime.http.ConnectionEvictingHttp11Protocol;
+import dev.anvil.s3.http.RequestHeaders;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -14,6 +15,7 @@ import org.apache.catalina.connector.CoyoteAdapter;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.coyote.ActionCode;
+import org.apache.tomcat.util.http.MimeHeaders;
 
 /**
  * Accesses functions of Tomcat that the servlet API lacks: sending a content type unchanged, closing a connection
@@ -31,6 +33,15 @@ final class TomcatInternalsValve extends ConnectionActivityValve {
     static ClientConnectionActivity connection(HttpServletRequest request) {
         return ConnectionEvictingHttp11Protocol.connection(
                 coyoteResponse(request).getRequest());
+    }
+
+    /** The servlet API would search all headers once for each of them. */
+    static RequestHeaders headers(HttpServletRequest request) {
+        MimeHeaders fields = coyoteResponse(request).getRequest().getMimeHeaders();
+        return RequestHeaders.of(
+                fields.size(),
+                index -> fields.getName(index).toString(),
+                index -> HeaderEncoding.fromWire(fields.getValue(index).toString()));
     }
 
     static void setContentType(HttpServletRequest request, String value) {

@@ -20,7 +20,9 @@ public record ObjectKey(String value) {
     }
 
     public static boolean isWithinLimit(String candidate) {
-        return candidate.length() <= MAX_BYTES && candidate.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;
+        // A char has at most three bytes in UTF-8.
+        return candidate.length() <= MAX_BYTES / 3
+                || candidate.length() <= MAX_BYTES && candidate.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;
     }
 
     @Override

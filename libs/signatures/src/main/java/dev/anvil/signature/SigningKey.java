@@ -14,6 +14,7 @@ final class SigningKey {
     private record Source(String secret, CredentialScope scope) {}
 
     private static final Cache<Source, SigningKey> DERIVED = Caffeine.newBuilder()
+            .executor(Runnable::run)
             .maximumSize(1_000)
             .expireAfterAccess(Duration.ofMinutes(10))
             .build();

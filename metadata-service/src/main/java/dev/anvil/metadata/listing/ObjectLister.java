@@ -8,6 +8,7 @@ import dev.anvil.catalogue.listing.ListEntry;
 import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.catalogue.listing.ObjectPage;
 import dev.anvil.catalogue.listing.ObjectSummary;
+import dev.anvil.catalogue.listing.PackedListingParser;
 import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.metadata.database.RegionalComponent;
@@ -32,40 +33,27 @@ public final class ObjectLister {
     /** The number of delete markers after which a page ends early. */
     static final int MAX_SKIPPED_MARKERS = 20_000;
 
-    private static final String LAST_CODE_POINT = Character.toString(Character.MAX_CODE_POINT);
-
     private final RegionalDatabase database;
 
     public ObjectLister(RegionalDatabase database) {
         this.database = database;
     }
 
-    public ObjectPage objects(ListQuery query) {
-        return packedPage(query).orElseGet(() -> pageOfRows(query));
-    }
-
-    /** Returns empty unless the page consists of current objects only. */
-    private Optional<ObjectPage> packedPage(ListQuery query) {
-        int limit = query.limit();
-        if (query.bucket().at() != null || limit == 0) {
+    /**
+     * Returns a page in the form that {@link PackedListingParser} reads, which is several times cheaper than {@link
+     * #objects}. Returns empty unless the page consists of current objects only.
+     */
+    public Optional<byte[]> packedObjects(ListQuery query) {
+        if (query.bucket().at() != null || query.limit() == 0) {
             return Optional.empty();
         }
         return database.statement(jdbc -> jdbc.sql("select pack_objects(?, ?, ?, ?, ?)")
-                        .params(query.bucket().value(), query.prefix(), query.delimiter(), query.after(), limit + 1)
-                        .query(byte[].class)
-                        .optional())
-                .map(PackedListingParser::parse)
-                .map(objects -> objects.size() <= limit
-                        ? new ObjectPage(List.copyOf(objects), false, "")
-                        : new ObjectPage(
-                                List.copyOf(objects.subList(0, limit)),
-                                true,
-                                objects.get(limit - 1).key().value()))
-                // Only list_objects can continue after a key that ends like the suffix within_prefix.
-                .filter(page -> !page.nextAfter().endsWith(LAST_CODE_POINT));
+                .params(query.bucket().value(), query.prefix(), query.delimiter(), query.after(), query.limit() + 1)
+                .query(byte[].class)
+                .optional());
     }
 
-    private ObjectPage pageOfRows(ListQuery query) {
+    public ObjectPage objects(ListQuery query) {
         String at = SqlValues.pointInTime(query.bucket().at());
         String sql = at == null
                 ? "select * from list_objects(?, ?, ?, ?, ?, ?)"

@@ -5,6 +5,7 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.VersionFingerprint;
 import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.catalogue.listing.PageLimit;
 import dev.anvil.catalogue.peer.AttributeProtoConverter;
 import dev.anvil.catalogue.peer.IdBytesConverter;
@@ -43,6 +44,7 @@ import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The gRPC service for objects of the region. */
@@ -159,7 +161,10 @@ final class ObjectCatalogueService extends UnaryGrpcService {
     }
 
     ListObjectsResponse listObjects(ListObjectsRequest request) {
-        return ListingProtoConverter.message(listings.objects(read(request, ListingProtoConverter::query)));
+        ListQuery query = read(request, ListingProtoConverter::query);
+        Optional<byte[]> packed = request.getAcceptsPacked() ? listings.packedObjects(query) : Optional.empty();
+        return packed.map(ListingProtoConverter::message)
+                .orElseGet(() -> ListingProtoConverter.message(listings.objects(query)));
     }
 
     ListVersionsResponse listVersions(ListVersionsRequest request) {

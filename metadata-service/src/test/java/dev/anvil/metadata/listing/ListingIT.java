@@ -190,6 +190,18 @@ class ListingIT {
     }
 
     @Test
+    void aPackedPageContinuesLikeRowsAfterAKeyThatLooksLikeAContinuation() {
+        BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
+        CATALOGUE.put(bucket, "a\udbff\udfff\u0001\udbff\udfff\u0001\udbff\udfff", 1);
+        CATALOGUE.put(bucket, "b", 1);
+        ListQuery first = new ListQuery(bucket, "", "", "", 1);
+
+        assertThat(CATALOGUE.listings.lister().packedObjects(first)).isPresent();
+        assertThat(CATALOGUE.listings.objects(first))
+                .isEqualTo(CATALOGUE.listings.lister().objects(first));
+    }
+
+    @Test
     void emptyPageIsTheLast() {
         BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
         CATALOGUE.put(bucket, "k", 1);

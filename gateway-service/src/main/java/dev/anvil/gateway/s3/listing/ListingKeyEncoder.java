@@ -3,7 +3,6 @@ package dev.anvil.gateway.s3.listing;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.UrlEncoding;
-import java.util.function.UnaryOperator;
 
 /** The encoding of keys in a listing: plain, or percent-encoded because XML cannot contain every character. */
 public record ListingKeyEncoder(boolean encoded) {
@@ -19,7 +18,6 @@ public record ListingKeyEncoder(boolean encoded) {
     }
 
     public String encode(String text) {
-        UnaryOperator<String> encoding = encoded ? UrlEncoding::encodePath : UnaryOperator.identity();
-        return encoding.apply(text);
+        return encoded ? UrlEncoding.encodePath(text) : text;
     }
 }

@@ -7,6 +7,7 @@ import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
 import dev.anvil.model.Checksum;
+import dev.anvil.s3.xml.XmlText;
 import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,10 @@ record ListingXml(XmlWriter xml, ListingKeyEncoder text) {
     private void summary(ObjectSummary object) {
         xml.element("LastModified", object.modified());
         if (object.etag() != null) {
-            xml.element("ETag", object.etag().quoted());
+            // An entity tag has no characters to escape.
+            xml.fragment("<ETag>" + XmlText.QUOTE)
+                    .fragment(object.etag().value())
+                    .fragment(XmlText.QUOTE + "</ETag>");
         }
         for (Checksum.Algorithm algorithm : object.checksumAlgorithms()) {
             xml.element("ChecksumAlgorithm", algorithm.name());

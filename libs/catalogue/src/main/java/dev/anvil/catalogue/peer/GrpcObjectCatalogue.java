@@ -188,7 +188,8 @@ public final class GrpcObjectCatalogue implements ObjectCatalogue {
     @Override
     public ObjectPage list(ListQuery query) {
         ListObjectsRequest request = ListingProtoConverter.message(query);
-        return ListingProtoConverter.page(CatalogueCallExecutor.callWithRetries(() -> stub.listObjects(request)));
+        return ListingProtoConverter.page(
+                CatalogueCallExecutor.callWithRetries(() -> stub.listObjects(request)), query.limit());
     }
 
     @Override

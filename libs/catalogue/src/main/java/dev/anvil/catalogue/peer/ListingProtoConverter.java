@@ -1,10 +1,12 @@
 package dev.anvil.catalogue.peer;
 
+import com.google.protobuf.ByteString;
 import dev.anvil.catalogue.listing.CommonPrefix;
 import dev.anvil.catalogue.listing.ListEntry;
 import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.catalogue.listing.ObjectPage;
 import dev.anvil.catalogue.listing.ObjectSummary;
+import dev.anvil.catalogue.listing.PackedListingParser;
 import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.metadata.v1.ListObjectsRequest;
@@ -27,6 +29,7 @@ public final class ListingProtoConverter {
                 .setDelimiter(query.delimiter())
                 .setAfter(query.after())
                 .setLimit(query.limit())
+                .setAcceptsPacked(true)
                 .build();
     }
 
@@ -70,7 +73,16 @@ public final class ListingProtoConverter {
                 .build();
     }
 
-    static ObjectPage page(ListObjectsResponse message) {
+    public static ListObjectsResponse message(byte[] packed) {
+        return ListObjectsResponse.newBuilder()
+                .setPacked(ByteString.copyFrom(packed))
+                .build();
+    }
+
+    static ObjectPage page(ListObjectsResponse message, int limit) {
+        if (message.hasPacked()) {
+            return PackedListingParser.parse(message.getPacked().toByteArray(), limit);
+        }
         return new ObjectPage(
                 message.getEntriesList().stream()
                         .map(ListingProtoConverter::entry)

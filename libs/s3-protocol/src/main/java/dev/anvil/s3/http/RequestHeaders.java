@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,11 +34,23 @@ public final class RequestHeaders {
 
     public static RequestHeaders of(Map<String, List<String>> fields) {
         RequestHeaders headers = new RequestHeaders();
-        fields.forEach((name, values) -> headers.fields
-                .computeIfAbsent(name.toLowerCase(Locale.ROOT), _ -> new Field(new ArrayList<>()))
-                .values
-                .addAll(values));
+        fields.forEach((name, values) -> values.forEach(value -> headers.add(name, value)));
         return headers;
+    }
+
+    /** Takes the fields in the order of the request. */
+    public static RequestHeaders of(int count, IntFunction<String> name, IntFunction<String> value) {
+        RequestHeaders headers = new RequestHeaders();
+        for (int index = 0; index < count; index++) {
+            headers.add(name.apply(index), value.apply(index));
+        }
+        return headers;
+    }
+
+    private void add(String name, String value) {
+        fields.computeIfAbsent(name.toLowerCase(Locale.ROOT), _ -> new Field(new ArrayList<>(1)))
+                .values
+                .add(value);
     }
 
     /** Returns the first value. */

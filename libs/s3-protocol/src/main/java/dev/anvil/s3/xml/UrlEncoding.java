@@ -21,10 +21,17 @@ public final class UrlEncoding {
     }
 
     private static String encode(String text, boolean keepSlashes) {
+        int plain = 0;
+        while (plain < text.length() && isKept(text.charAt(plain), keepSlashes)) {
+            plain++;
+        }
+        if (plain == text.length()) {
+            return text;
+        }
         StringBuilder encoded = new StringBuilder(text.length() + 16);
         for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
             char c = (char) (b & 0xff);
-            if (isUnreserved(c) || keepSlashes && c == '/') {
+            if (isKept(c, keepSlashes)) {
                 encoded.append(c);
             } else {
                 encoded.append('%').append(UPPER.toHexDigits(b));
@@ -33,13 +40,14 @@ public final class UrlEncoding {
         return encoded.toString();
     }
 
-    private static boolean isUnreserved(char c) {
+    private static boolean isKept(char c, boolean keepSlashes) {
         return c >= 'a' && c <= 'z'
                 || c >= 'A' && c <= 'Z'
                 || c >= '0' && c <= '9'
                 || c == '-'
                 || c == '.'
                 || c == '_'
-                || c == '~';
+                || c == '~'
+                || c == '/' && keepSlashes;
     }
 }

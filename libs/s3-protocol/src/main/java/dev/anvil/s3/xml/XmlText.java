@@ -5,6 +5,8 @@ package dev.anvil.s3.xml;
  * as character references, and clients that cannot parse these use {@code encoding-type=url}.
  */
 public final class XmlText {
+    public static final String QUOTE = "&quot;";
+
     private XmlText() {}
 
     public static String escape(String text) {
@@ -14,13 +16,22 @@ public final class XmlText {
     }
 
     static void escape(String text, StringBuilder out) {
+        int plain = 0;
+        while (plain < text.length() && isPlain(text.charAt(plain))) {
+            plain++;
+        }
+        if (plain == text.length()) {
+            // Several times faster than appending each character.
+            out.append(text);
+            return;
+        }
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             switch (c) {
                 case '&' -> out.append("&amp;");
                 case '<' -> out.append("&lt;");
                 case '>' -> out.append("&gt;");
-                case '"' -> out.append("&quot;");
+                case '"' -> out.append(QUOTE);
                 case '\n', '\t' -> out.append(c);
                 default -> {
                     if (Character.isSurrogate(c)) {
@@ -33,6 +44,10 @@ public final class XmlText {
                 }
             }
         }
+    }
+
+    private static boolean isPlain(char c) {
+        return c >= ' ' && c < 0x7f && c != '&' && c != '<' && c != '>' && c != '"';
     }
 
     /** Returns the number of characters consumed after the first. An unpaired surrogate has no encoding in UTF-8. */

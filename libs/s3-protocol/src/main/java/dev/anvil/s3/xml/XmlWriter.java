@@ -99,7 +99,9 @@ public final class XmlWriter {
     }
 
     public XmlWriter element(String name, long number) {
-        return element(name, Long.toString(number));
+        open(name);
+        buffer.append(number);
+        return close();
     }
 
     public XmlWriter element(String name, boolean value) {
