@@ -24,7 +24,7 @@ public final class AuditLog {
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;
 
-    AuditLog(@Global JdbcClient jdbc, @Global TransactionTemplate transactions) {
+    public AuditLog(@Global JdbcClient jdbc, @Global TransactionTemplate transactions) {
         this.jdbc = jdbc;
         this.transactions = transactions;
     }

@@ -1,5 +1,7 @@
 package dev.anvil.metadata.bucket;
 
+import dev.anvil.runtime.credential.AuditActorContext;
+import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.change.CacheInvalidationNotifier;
@@ -53,6 +55,7 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
     private static final Duration RESTART = Duration.ofSeconds(5);
 
     private static final int MAX_LOGGED_NAMES = 10;
+    private static final String RECREATED = "missing in the regional database and now empty; a branch is now an ordinary bucket";
     private static final UUID START = new UUID(0, 0);
 
     /**
@@ -78,6 +81,7 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
     private final BucketRows rows;
     private final TransactionTemplate globalTransactions;
     private final CacheInvalidationNotifier notifier;
+    private final AuditLog audit;
     private final InstantSource clock;
     private String comparedServer = "";
     private @Nullable Instant failingSince;
@@ -88,7 +92,9 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
             @Global JdbcClient global,
             @Global TransactionTemplate globalTransactions,
             CacheInvalidationNotifier notifier,
+            AuditLog audit,
             InstantSource clock) {
+        this.audit = audit;
         this.clock = clock;
         this.region = region;
         this.global = global;
@@ -196,6 +202,7 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
             List<GlobalBucket> corrected = different(locked, regional).stream()
                     .map(bucket -> withVersioningOf(known.get(bucket.id()), bucket))
                     .toList();
+            reportRecreated(corrected.stream().filter(bucket -> !known.containsKey(bucket.id())).map(GlobalBucket::name).toList());
             store(corrected, regional);
             for (GlobalBucket bucket : corrected) {
                 RegionalBucket former = known.get(bucket.id());
@@ -208,6 +215,14 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
             }
             return corrected.stream().map(GlobalBucket::name).toList();
         }));
+    }
+
+    /** These buckets look like any empty one afterwards. Only the regional database knew which of them were branches. */
+    private void reportRecreated(List<String> names) {
+        if (!names.isEmpty()) {
+            LOG.warn("Buckets were missing in the regional database and are now empty, branches as ordinary buckets: {}", names);
+        }
+        names.forEach(name -> audit.addEntryAs(AuditActorContext.DEFAULT_ACTOR, "bucket.recreate", name, RECREATED));
     }
 
     /** Corrects the global database if it has lost that versioning was enabled. */

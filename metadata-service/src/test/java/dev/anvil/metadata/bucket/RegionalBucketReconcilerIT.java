@@ -1,5 +1,6 @@
 package dev.anvil.metadata.bucket;
 
+import dev.anvil.metadata.audit.AuditLog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -109,6 +110,21 @@ class RegionalBucketReconcilerIT {
                         .single())
                 .isEqualTo(NOTIFICATIONS);
         assertThat(stored()).as("the global database").isEqualTo(original);
+    }
+
+    @Test
+    void aBranchThatTheRegionHasLostIsReportedOnce() throws SQLException {
+        Bucket base = create("lost-base", Map.of());
+        Bucket branch = create("lost-branch", BranchSettings.of(base));
+        REGIONAL_JDBC.sql("delete from bucket where bucket_id = ?").param(branch.id().value()).update();
+        REGIONAL_JDBC.sql("update bucket set notifications = '' where bucket_id = ?").param(base.id().value()).update();
+
+        for (int start = 0; start < 2; start++) {
+            assertThat(compare(comparison(GLOBAL.dataSource()))).isTrue();
+        }
+
+        assertThat(GLOBAL_JDBC.sql("select action || ' ' || subject from audit where subject like 'lost-%'").query(String.class).list())
+                .containsExactly("bucket.recreate lost-branch");
     }
 
     @Test
@@ -319,7 +335,7 @@ class RegionalBucketReconcilerIT {
     private RegionalBucketReconciler comparison(DataSource global) {
         JdbcClient jdbc = JdbcClient.create(global);
         return new RegionalBucketReconciler(
-                REGION, jdbc, transactions(global), new CacheInvalidationNotifier(jdbc), () -> now);
+                REGION, jdbc, transactions(global), new CacheInvalidationNotifier(jdbc), new AuditLog(jdbc, transactions(global)), () -> now);
     }
 
     private static TransactionTemplate transactions(DataSource dataSource) {

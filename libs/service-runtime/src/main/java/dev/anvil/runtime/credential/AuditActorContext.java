@@ -16,7 +16,8 @@ import io.grpc.stub.MetadataUtils;
 public final class AuditActorContext {
     private static final Metadata.Key<String> HEADER = Metadata.Key.of("anvil-actor", Metadata.ASCII_STRING_MARSHALLER);
     private static final Context.Key<String> KEY = Context.key("anvil-actor");
-    private static final String DEFAULT_ACTOR = "a service";
+    /** The actor of the changes that no user has asked for. */
+    public static final String DEFAULT_ACTOR = "a service";
     /** Sufficient for a session of a role with the provider and subject that started it. */
     private static final int MAX_CHARACTERS = 1_024;
 
