@@ -37,6 +37,27 @@ begin
     return c;
 end $$;
 
+-- For a key whose null version is a delete marker: the object that the null version was before, if it has been one
+-- marker after the other since then. Null if the null version was deleted by its id in between.
+create or replace function replaced_by_markers(p_bucket uuid, p_key text) returns object_version
+language plpgsql stable as $$
+declare
+    replaced timestamptz := since_of(find_version(p_bucket, p_key, null_version()));
+    former record;
+begin
+    for former in
+        select since, until, version from object_history
+        where bucket_id = p_bucket and key = p_key and (version).version_id = null_version() order by until desc
+    loop
+        exit when former.until <> replaced;
+        if is_object(former.version) then
+            return former.version;
+        end if;
+        replaced := former.since;
+    end loop;
+    return null;
+end $$;
+
 -- The last object that a key had before it was deleted; null if it was not deleted after p_after.
 create or replace function last_deleted_version(p_bucket bucket, p_key text, p_after timestamptz) returns object_version
 language plpgsql stable as $$
@@ -56,12 +77,8 @@ begin
     end if;
     if last.key is not null and (find_version(p_bucket.bucket_id, p_key, null_version())).delete_marker then
         -- While versioning is suspended, a delete marker replaces the object, which is then only in the history.
-        earlier := marker;
-        for i in 1 .. most_versions loop
-            exit when earlier.delete_marker is not true;
-            earlier := version_in(layers_of(p_bucket.bucket_id, since_of(earlier) - interval '1 microsecond'), p_key);
-        end loop;
-        if is_object(earlier) and earlier.ordinal > last.ordinal then
+        earlier := replaced_by_markers(p_bucket.bucket_id, p_key);
+        if earlier.ordinal > last.ordinal then
             last := earlier;
         end if;
     elsif last.key is null then
@@ -162,8 +179,29 @@ end $$;
 
 drop function if exists start_change(text, uuid, uuid, text, text, boolean, boolean, smallint, timestamptz);
 
--- The number of changes that a bucket remembers.
+-- The number of its last changes that a bucket remembers without a gap.
 create or replace function kept_changes() returns integer language sql immutable parallel safe as $$ select 20 $$;
+
+-- Makes room for another change. Of the earlier ones, only those merges stay from which a purge learns what has reached
+-- a bucket: of each branch the last one, and the last one before each remembered merge of this bucket into its base.
+create or replace function forget_changes(p_bucket uuid) returns void
+language plpgsql as $$
+declare
+    passed_on timestamptz[] := array(
+        select c.source_at from bucket b join bucket_change c on c.bucket_id = b.base_id
+        where b.bucket_id = p_bucket and c.source_id = p_bucket and c.kind = 'MERGE'
+            and (c.published is not null or c.state = 'PREPARING'));
+begin
+    delete from bucket_change where change_id = any (array(
+        (select change_id from bucket_change where bucket_id = p_bucket order by cut desc offset kept_changes() - 1)
+        except
+        select change_id from (
+            select change_id, source_id, published,
+                lead(published) over (partition by source_id order by published) as next
+            from bucket_change where bucket_id = p_bucket and kind = 'MERGE' and published is not null) as merged
+        where (select base_id from bucket where bucket_id = source_id) = p_bucket
+            and (next is null or exists (select from unnest(passed_on) as at where at >= published and at < next))));
+end $$;
 
 -- Returns the id of the new change, or null if another one is running.
 create or replace function start_change(
@@ -190,8 +228,7 @@ begin
             select from list_layers(p_bucket, null, p_prefix, '', '', 1, 10000) l where l.key < c.below_key) then
         perform refuse('BUCKET_NOT_EMPTY', 'the target already has objects with this prefix: choose an empty bucket');
     end if;
-    delete from bucket_change where change_id in (
-        select change_id from bucket_change where bucket_id = p_bucket order by cut desc offset kept_changes() - 1);
+    perform forget_changes(p_bucket);
     insert into bucket_change (
         change_id, bucket_id, kind, state, prefix, from_key, below_key, cut, source_id, source_at, overwrite,
         retention_mode, retain_until, most_bytes, most_objects)
@@ -448,21 +485,21 @@ end $$;
 create or replace function rewind_merges(p_bucket uuid, p_at timestamptz) returns void
 language plpgsql as $$
 declare
-    remembered_from timestamptz := (
-        select case when count(*) < kept_changes() then '-infinity' else min(cut) end
-        from bucket_change where bucket_id = p_bucket);
+    remembered_from timestamptz := coalesce(
+        (select cut from bucket_change where bucket_id = p_bucket order by cut desc offset kept_changes() - 1 limit 1),
+        '-infinity');
     branch uuid;
     state_at timestamptz;
     earlier bucket_change;
 begin
     for branch in
         select distinct source_id from bucket_change
-        where bucket_id = p_bucket and kind = 'MERGE' and published is not null order by 1
+        where bucket_id = p_bucket and cut >= remembered_from and kind = 'MERGE' and published is not null order by 1
     loop
         state_at := p_at;
         loop
             select * into earlier from bucket_change c
-            where c.bucket_id = p_bucket and c.published <= state_at
+            where c.bucket_id = p_bucket and c.cut >= remembered_from and c.published <= state_at
                 and (c.kind = 'MERGE' and c.source_id = branch or restores_whole_bucket(c))
             order by c.published desc limit 1;
             exit when earlier.kind is distinct from 'RESTORE';

@@ -233,7 +233,8 @@ begin
 end $$;
 
 -- The branches of a bucket, at any depth, from which merges have reached it, and the time of their last state that has.
--- A merge that was undone counts as well.
+-- A merge that was undone counts as well, and so does one into the bucket itself that is still prepared. forget_changes
+-- keeps the merges that this needs.
 create or replace function merged_branches(p_bucket uuid) returns table (branch_id uuid, merged_until timestamptz)
 language plpgsql stable as $$
 begin
@@ -241,16 +242,10 @@ begin
     with recursive merged (id, until) as (
         select p_bucket, 'infinity'::timestamptz
         union all
-        select branch.bucket_id, coalesce(
-            (select max(c.source_at) from bucket_change c
+        select branch.bucket_id, (
+            select max(c.source_at) from bucket_change c
             where c.bucket_id = base.id and c.source_id = branch.bucket_id and c.kind = 'MERGE'
-                and c.published <= base.until),
-            -- The base remembers only its last changes.
-            case when branch.merged_at <= base.until and not exists (
-                    select from bucket_change c
-                    where c.bucket_id = base.id and c.source_id = branch.bucket_id and c.kind = 'MERGE'
-                        and c.published is not null)
-                then branch.merged_at end)
+                and (c.published <= base.until or c.state = 'PREPARING' and base.id = p_bucket))
         from merged base join bucket branch on branch.base_id = base.id
         where base.until is not null)
     select id, until from merged where id <> p_bucket and until is not null;
@@ -264,22 +259,31 @@ language sql stable as $$
     select (version).* from object_history where bucket_id = p_bucket and key = p_key
 $$;
 
--- Equal for an object and the copies that share its bytes; null if it is empty.
-create or replace function first_blob(p_version object_version) returns uuid
+drop function if exists first_blob(object_version);
+
+-- Values of which an object shares at least one with its copies: its first blob, and its size with the entity tag and
+-- with each checksum. A copy that was encrypted again has other blobs.
+create or replace function content_fingerprints(p_version object_version) returns setof text
 language plpgsql stable as $$
 begin
-    if p_version.part_count > 0 then
-        return (
-            select blob_id from version_part
-            where bucket_id = p_version.bucket_id and commit_id = p_version.commit_id and blob_id is not null
-            order by part_number limit 1);
+    if p_version.delete_marker then
+        return;
     end if;
-    return p_version.blob_id;
+    return next p_version.size || ' ' || p_version.etag;
+    return query select p_version.size || ' ' || checksum::text from jsonb_array_elements(p_version.checksums) as checksum;
+    if p_version.part_count > 0 then
+        return query
+        select blob_id::text from version_part
+        where bucket_id = p_version.bucket_id and commit_id = p_version.commit_id and blob_id is not null
+        order by part_number limit 1;
+    elsif p_version.blob_id is not null then
+        return next p_version.blob_id::text;
+    end if;
 end $$;
 
--- Deletes up to p_limit rows of a key for good, and their clones in the branches of the bucket. A delete marker is
--- deleted after the objects that it hides, so no state shows one of them in between. Returns how many of the rows of
--- the bucket itself were objects, plus the objects that only branches still had.
+-- Deletes up to p_limit rows of a key for good, and the rows with the same content in the branches of the bucket and
+-- in running changes. A delete marker is deleted after the objects that it hides, so no state shows one of them in
+-- between. Returns how many of the rows of the bucket itself were objects, plus the objects that only branches had.
 create or replace function purge_object(
     p_bucket uuid, p_key text, p_limit integer, p_reclaim_delay interval, out objects integer, out more boolean
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
@@ -288,10 +292,11 @@ declare
     b bucket;
     family uuid[] := '{}';
     level uuid[] := array[p_bucket];
+    changes uuid[];
     locked snapshot;
     page object_version[];
     contents uuid[];
-    blobs uuid[];
+    fingerprints text[];
     member uuid;
     gone object_version[] := '{}';
     v object_version;
@@ -302,6 +307,13 @@ begin
         family := family || level;
         level := array(select bucket_id from bucket where base_id = any (level) order by bucket_id);
     end loop;
+    -- A merge into the base, or a restore into another bucket, must not stage or publish the object meanwhile.
+    perform lock_bucket_exclusively(id) from unnest(array(
+        select bucket_id from bucket_change where source_id = any (family) and state = 'PREPARING' order by 1)) as id;
+    changes := array(
+        select change_id from bucket where bucket_id = any (family) and change_id is not null
+        union
+        select change_id from bucket_change where source_id = any (family) and state = 'PREPARING');
     select * into b from bucket where bucket_id = p_bucket and not closed;
     if not found then
         perform refuse('NO_SUCH_BUCKET');
@@ -344,25 +356,25 @@ begin
     else
         page := array(select version from object_history where bucket_id = p_bucket and key = p_key limit p_limit);
         more := cardinality(page) = p_limit;
-        -- The history may have expired since an undeletion staged one of its rows.
+        -- The history may have expired since a change staged one of its rows.
         page := page || array(
             select o::object_version from object_version o
             where key = p_key and latest and bucket_id = any (p_bucket || array(
-                select change_id from bucket_change where change_id = b.change_id and source_id = p_bucket)));
+                select change_id from bucket_change where change_id = b.change_id and source_id = any (family))));
         -- The same holds for what was merged, which its branch still has.
         page := page || array(
             select merged from merged_branches(p_bucket) branch, rows_of_key(branch.branch_id, p_key) merged
             where is_object(merged) and since_of(merged) <= branch.merged_until);
     end if;
-    -- A copy of the key onto itself in a branch is another object with the same bytes.
-    blobs := array(select first_blob(listed) from unnest(page) as listed);
+    -- A copy of the key onto itself in a branch is another object with the same content.
+    fingerprints := array(select content_fingerprints(listed) from unnest(page) as listed);
     contents := array(
         select content_id(listed) from unnest(page) as listed
         union
-        select content_id(kept) from unnest(family[2:]) as branch, rows_of_key(branch, p_key) kept
-        where first_blob(kept) = any (blobs));
-    foreach member in array family || array(
-            select change_id from bucket where bucket_id = any (family) and change_id is not null) loop
+        select content_id(kept)
+        from unnest(family[2:] || array_remove(changes, b.change_id)) as other, rows_of_key(other, p_key) kept
+        where exists (select from content_fingerprints(kept) as fingerprint where fingerprint = any (fingerprints)));
+    foreach member in array family || changes loop
         for h in
             -- Each change of the tags has left a row. The next page finds those of the bucket itself that remain.
             delete from object_history where ctid = any (array(
@@ -390,7 +402,8 @@ begin
         returning * into v;
         if found then
             gone := gone || v;
-            perform note_purged_version(v);
+            -- Staged rows count in no usage.
+            perform note_purged_version(v) where member = any (family);
         end if;
     end loop;
     objects := (select count(*) from unnest(gone) where bucket_id = p_bucket and not delete_marker) + (
@@ -398,6 +411,24 @@ begin
             select content_id(one) from unnest(gone) as one where not delete_marker
             except select content_id(one) from unnest(gone) as one where bucket_id = p_bucket) as elsewhere);
     perform release_versions(gone, p_reclaim_delay);
+end $$;
+
+-- Up to p_limit branches of a bucket, at any depth and each before its own branches, that have a row of an object with
+-- this key: a current one, an earlier one, or a staged one.
+create or replace function branches_with_key(p_bucket uuid, p_key text, p_limit integer) returns setof uuid
+language plpgsql stable
+set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set jit = off as $$
+begin
+    return query
+    with recursive branch as (
+        select bucket_id, change_id, 1 as depth from bucket where base_id = p_bucket
+        union all
+        select b.bucket_id, b.change_id, depth + 1 from branch join bucket b on b.base_id = branch.bucket_id)
+    select bucket_id from branch
+    where exists (
+        select from unnest(array[branch.bucket_id, branch.change_id]) as member, rows_of_key(member, p_key) kept
+        where not kept.delete_marker)
+    order by depth, bucket_id limit p_limit;
 end $$;
 
 create or replace function note_purged_version(p_gone object_version) returns void

@@ -192,6 +192,27 @@ class HistoryCommandsIT {
     }
 
     @Test
+    void purgeRemovesEncryptedCopiesInBranchesAndNamesEditedOnes() {
+        create("customers", Map.of("4711", "personal"));
+        anvil("bucket branch create customers customers-encrypted");
+        anvil("bucket branch create customers customers-edited");
+        s3.copyObject(copy -> copy.sourceBucket("customers-encrypted")
+                .sourceKey("4711")
+                .destinationBucket("customers-encrypted")
+                .destinationKey("4711")
+                .serverSideEncryption("AES256"));
+        put("customers-edited", "4711", "personal, edited");
+
+        assertThat(refused("object purge customers/4711"))
+                .contains("1 version deleted for good", "object purge customers-edited/4711")
+                .doesNotContain("customers-encrypted");
+        assertThat(content("customers-encrypted")).isEmpty();
+
+        anvil("object purge customers-edited/4711");
+        assertThat(refused("object purge customers/4711")).contains("nothing was purged");
+    }
+
+    @Test
     void lockedSnapshotKeepsItsObjects() {
         create("guarded", Map.of("a", "plain"));
         assertThat(anvil("bucket snapshot create guarded clean")).contains("guarded--at-clean");

@@ -3,7 +3,10 @@ package dev.anvil.cli.history;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.client.history.PurgeResult;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -14,7 +17,10 @@ import picocli.CommandLine.Parameters;
         description =
                 "Delete an object for good: all versions, its history, and its content in snapshots and branches.",
         mixinStandardHelpOptions = true,
-        footer = {"", "This cannot be undone. It is refused while object lock or a locked snapshot protects the object."
+        footer = {
+            "",
+            "This cannot be undone. It is refused while object lock or a locked snapshot protects the object.",
+            "If branches still have another object with this key, they are listed, and the exit code is 1."
         })
 public final class PurgeObjectCommand implements Callable<Integer> {
     @Mixin
@@ -26,18 +32,28 @@ public final class PurgeObjectCommand implements Callable<Integer> {
             description = "The object, which may be deleted already.")
     private ObjectReference object = new ObjectReference("", "");
 
-    private record Purged(String bucket, String key, long versions) {}
+    private record Purged(String bucket, String key, long versions, List<String> remainingBranches) {}
 
     @Override
     public Integer call() {
-        long versions = history.send(server -> server.purge(object.bucket(), object.key()));
-        if (versions == 0) {
+        PurgeResult result = history.send(server -> server.purge(object.bucket(), object.key()));
+        List<String> remaining = result.remainingBranches();
+        if (result.versions() == 0 && remaining.isEmpty()) {
             throw new ClientFailure(
                     "nothing was purged: neither bucket " + object.bucket() + " nor its history has the key '"
                             + object.key() + "'. Check its spelling; a prefix is not sufficient");
         }
-        return history.show(
-                new Purged(object.bucket(), object.key(), versions),
-                () -> "purged " + object + ": " + HumanReadableText.count(versions, "version") + " deleted for good");
+        int status = history.show(
+                new Purged(object.bucket(), object.key(), result.versions(), remaining),
+                () -> "purged " + object + ": " + HumanReadableText.count(result.versions(), "version")
+                        + " deleted for good");
+        if (!remaining.isEmpty()) {
+            throw new ClientFailure("branches still have another object with this key, which may be an edited copy."
+                    + " To purge it as well:"
+                    + remaining.stream()
+                            .map(branch -> "\n  " + history.command("object", "purge", branch + "/" + object.key()))
+                            .collect(Collectors.joining()));
+        }
+        return status;
     }
 }

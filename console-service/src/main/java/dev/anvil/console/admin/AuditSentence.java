@@ -49,7 +49,9 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntryInfo e
             Map.entry("bucket.update", "changed the quota of {subject}"),
             Map.entry("bucket.delete", "deleted the bucket {subject}"),
             Map.entry("bucket.undelete", "restored the deleted bucket {subject}"),
-            Map.entry("bucket.recreate", "found {subject} missing in the restored database, and created it again as an empty, ordinary bucket"),
+            Map.entry(
+                    "bucket.recreate",
+                    "found {subject} missing in the restored database, and created it again as an empty, ordinary bucket"),
             Map.entry("bucket.restore", "started to restore an earlier state of {subject}"),
             Map.entry("bucket.setting policy set, public", "made {subject} public"),
             Map.entry("object.undelete", "started to restore deleted files in {subject}"),

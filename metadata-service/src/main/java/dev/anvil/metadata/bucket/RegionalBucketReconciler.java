@@ -1,9 +1,8 @@
 package dev.anvil.metadata.bucket;
 
-import dev.anvil.runtime.credential.AuditActorContext;
-import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseWritabilityCheck;
@@ -12,6 +11,7 @@ import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.RegionName;
+import dev.anvil.runtime.credential.AuditActorContext;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -55,7 +55,8 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
     private static final Duration RESTART = Duration.ofSeconds(5);
 
     private static final int MAX_LOGGED_NAMES = 10;
-    private static final String RECREATED = "missing in the regional database and now empty; a branch is now an ordinary bucket";
+    private static final String RECREATED =
+            "missing in the regional database and now empty; a branch is now an ordinary bucket";
     private static final UUID START = new UUID(0, 0);
 
     /**
@@ -202,7 +203,10 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
             List<GlobalBucket> corrected = different(locked, regional).stream()
                     .map(bucket -> withVersioningOf(known.get(bucket.id()), bucket))
                     .toList();
-            reportRecreated(corrected.stream().filter(bucket -> !known.containsKey(bucket.id())).map(GlobalBucket::name).toList());
+            reportRecreated(corrected.stream()
+                    .filter(bucket -> !known.containsKey(bucket.id()))
+                    .map(GlobalBucket::name)
+                    .toList());
             store(corrected, regional);
             for (GlobalBucket bucket : corrected) {
                 RegionalBucket former = known.get(bucket.id());
@@ -217,10 +221,12 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
         }));
     }
 
-    /** These buckets look like any empty one afterwards. Only the regional database knew which of them were branches. */
+    /** These buckets look like any empty one afterwards. Only the lost rows told which of them were branches. */
     private void reportRecreated(List<String> names) {
         if (!names.isEmpty()) {
-            LOG.warn("Buckets were missing in the regional database and are now empty, branches as ordinary buckets: {}", names);
+            LOG.warn(
+                    "Buckets were missing in the regional database and are now empty, branches as ordinary buckets: {}",
+                    names);
         }
         names.forEach(name -> audit.addEntryAs(AuditActorContext.DEFAULT_ACTOR, "bucket.recreate", name, RECREATED));
     }

@@ -23,6 +23,7 @@ import org.springframework.stereotype.Component;
 @ConditionalOnRegionalDatabase
 public final class BucketHistoryStore {
     private static final int ROWS_PER_PURGE = 200;
+    private static final int MAX_REPORTED_BRANCHES = 100;
 
     private static final String REMOVED_OBJECTS = """
             (select sum(objects) from removal_count r
@@ -108,6 +109,16 @@ public final class BucketHistoryStore {
                         .param(SqlValues.interval(retention))
                         .param(bucket.value())
                         .update());
+    }
+
+    /** Returns the first branches, at any depth, that have or had an object of their own with this key. */
+    public List<BucketId> branchesWithKey(BucketId bucket, ObjectKey key) {
+        return database.list(
+                (row, _) -> new BucketId(row.getObject(1, UUID.class)),
+                "select * from branches_with_key(?, ?, ?)",
+                bucket.value(),
+                key.value(),
+                MAX_REPORTED_BRANCHES);
     }
 
     /** Deletes all current and earlier versions of a key for good, and returns their number. */

@@ -150,7 +150,8 @@ public final class RestoreAndMergeExecutor {
 
     /** Returns the last changes of a bucket, the newest first. */
     public List<RestoreOrMergeJob> list(BucketId bucket) {
-        return database.statement(jdbc -> jdbc.sql("select * from bucket_change where bucket_id = ? order by cut desc")
+        return database.statement(jdbc -> jdbc.sql(
+                        "select * from bucket_change where bucket_id = ? order by cut desc limit kept_changes()")
                 .param(bucket.value())
                 .query(RestoreOrMergeJob::of)
                 .list());

@@ -54,6 +54,7 @@ import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -215,7 +216,14 @@ final class BucketHistoryService extends UnaryGrpcService {
         ObjectKey key = read(request.getKey(), ObjectKey::new);
         long versions = audit.attempt(
                 "object.purge", bucket.name().value(), key.value(), () -> histories.purge(bucket.id(), key));
-        return PurgeObjectResponse.newBuilder().setVersions(versions).build();
+        List<BucketId> remaining = histories.branchesWithKey(bucket.id(), key);
+        return PurgeObjectResponse.newBuilder()
+                .setVersions(versions)
+                .addAllRemainingBranches(buckets.find(remaining).stream()
+                        .sorted(Comparator.comparingInt(branch -> remaining.indexOf(branch.id())))
+                        .map(branch -> branch.name().value())
+                        .toList())
+                .build();
     }
 
     Snapshot createSnapshot(CreateSnapshotRequest request) {

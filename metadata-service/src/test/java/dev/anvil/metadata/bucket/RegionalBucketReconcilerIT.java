@@ -1,6 +1,5 @@
 package dev.anvil.metadata.bucket;
 
-import dev.anvil.metadata.audit.AuditLog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
 import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.RegionalDatabase;
@@ -116,14 +116,23 @@ class RegionalBucketReconcilerIT {
     void aBranchThatTheRegionHasLostIsReportedOnce() throws SQLException {
         Bucket base = create("lost-base", Map.of());
         Bucket branch = create("lost-branch", BranchSettings.of(base));
-        REGIONAL_JDBC.sql("delete from bucket where bucket_id = ?").param(branch.id().value()).update();
-        REGIONAL_JDBC.sql("update bucket set notifications = '' where bucket_id = ?").param(base.id().value()).update();
+        REGIONAL_JDBC
+                .sql("delete from bucket where bucket_id = ?")
+                .param(branch.id().value())
+                .update();
+        REGIONAL_JDBC
+                .sql("update bucket set notifications = '' where bucket_id = ?")
+                .param(base.id().value())
+                .update();
 
         for (int start = 0; start < 2; start++) {
             assertThat(compare(comparison(GLOBAL.dataSource()))).isTrue();
         }
 
-        assertThat(GLOBAL_JDBC.sql("select action || ' ' || subject from audit where subject like 'lost-%'").query(String.class).list())
+        assertThat(GLOBAL_JDBC
+                        .sql("select action || ' ' || subject from audit where subject like 'lost-%'")
+                        .query(String.class)
+                        .list())
                 .containsExactly("bucket.recreate lost-branch");
     }
 
@@ -335,7 +344,12 @@ class RegionalBucketReconcilerIT {
     private RegionalBucketReconciler comparison(DataSource global) {
         JdbcClient jdbc = JdbcClient.create(global);
         return new RegionalBucketReconciler(
-                REGION, jdbc, transactions(global), new CacheInvalidationNotifier(jdbc), new AuditLog(jdbc, transactions(global)), () -> now);
+                REGION,
+                jdbc,
+                transactions(global),
+                new CacheInvalidationNotifier(jdbc),
+                new AuditLog(jdbc, transactions(global)),
+                () -> now);
     }
 
     private static TransactionTemplate transactions(DataSource dataSource) {

@@ -9,16 +9,20 @@ import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
+import dev.anvil.model.Checksum;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +31,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Operations whose result depends on earlier merges, restores, repairs and changes of versioning. */
@@ -157,6 +162,115 @@ class HistorySequencesIT {
         assertThat(history.sizes(branch)).containsOnlyKeys("other");
     }
 
+    @ParameterizedTest
+    @CsvSource({"same, other, 1, true", "other, same, 1, true", "other, other, 1, false", "other, same, 2, false"})
+    void aPurgeRemovesACopyWithOtherBytesOnDrivesOrNamesItsBranch(String etag, String crc, long size, boolean removed) {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        put(bucket, 1, "same", "same");
+        BucketId untouched = history.branch(bucket);
+        BucketId branch = history.branch(untouched);
+        put(branch, size, etag, crc);
+        BucketId snapshot = history.snapshot(branch, "copied");
+        catalogue.delete(branch, "key");
+
+        history.histories.purge(bucket, KEY);
+
+        assertThat(history.sizes(snapshot)).isEqualTo(removed ? Map.of() : Map.of("key", size));
+        assertThat(history.histories.branchesWithKey(bucket, KEY)).isEqualTo(removed ? List.of() : List.of(branch));
+    }
+
+    /** Commits an object as a gateway does after it has encrypted a copy again. */
+    private void put(BucketId bucket, long size, String etag, String crc) {
+        Checksum checksum = new Checksum(
+                Checksum.Algorithm.CRC32,
+                ByteBuffer.allocate(4).putInt(crc.hashCode()).array());
+        catalogue.commits.commit(new ObjectCommit(
+                bucket,
+                KEY,
+                RegionalCatalogue.versionId(),
+                new UncommittedContent(
+                        size,
+                        RegionalCatalogue.etag(etag),
+                        List.of(StoredChecksum.ofFullObject(checksum)),
+                        RegionalCatalogue.blob(size)),
+                ObjectAttributes.NONE,
+                WritePreconditions.NONE,
+                null,
+                null));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPurgeReachesTheContentOfMergesThatAreNoLongerListed(boolean undone) {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        BucketId middle = history.branch(bucket);
+        BucketId inner = history.branch(middle);
+        catalogue.put(inner, "key", 1);
+        BucketId snapshot = history.snapshot(inner, "first");
+        merge(middle, inner);
+        RestoreOrMergeJob first = merge(bucket, middle);
+        catalogue.put(inner, "key", 2);
+        merge(middle, inner);
+        merge(bucket, middle);
+        if (undone) {
+            undo(bucket, first);
+        }
+        catalogue.put(inner, "key", 3);
+        BucketId other = history.branch(bucket);
+        for (int i = 0; i < 22; i++) {
+            merge(middle, inner);
+            merge(bucket, other);
+        }
+        List.of(bucket, middle).forEach(each -> catalogue.expiry.dropWhile(each, () -> true));
+
+        history.histories.purge(bucket, KEY);
+
+        assertThat(history.sizes(snapshot)).isEmpty();
+        assertThat(history.histories.branchesWithKey(bucket, KEY))
+                .as("branches with an object that has never reached the bucket")
+                .containsExactly(middle, inner);
+        for (BucketId each : List.of(bucket, middle)) {
+            assertThat(history.changes.list(each)).hasSize(20);
+            assertThat(history.count("select count(*) from bucket_change where bucket_id = '" + each.value() + "'"))
+                    .isEqualTo(21);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aPurgedObjectDoesNotArriveWithARunningMerge(boolean inTarget, boolean staged) {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        BucketId branch = history.branch(bucket);
+        history.putMultipart(branch, "key", 1);
+        catalogue.put(branch, "other", 2);
+        UUID change = history.changes.start(RestoreOrMergeRequest.merge(bucket, branch, false), null);
+        if (staged) {
+            history.changes.advance(change, 10, Duration.ZERO);
+        }
+
+        history.histories.purge(inTarget ? bucket : branch, KEY);
+
+        history.changes.await(bucket, change, Duration.ofMinutes(1));
+        assertThat(List.of(bucket, branch))
+                .allSatisfy(state -> assertThat(history.sizes(state)).containsOnlyKeys("other"));
+        assertThat(history.count("select count(*) from usage_delta where bucket_id = '" + change + "'"))
+                .isZero();
+    }
+
+    @Test
+    void aPurgedObjectDoesNotArriveWithARunningRestoreIntoAnotherBucket() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        BucketId target = history.bucket(Versioning.OFF);
+        List.of("key", "other").forEach(key -> catalogue.put(bucket, key, 1));
+        UUID change = history.changes.start(RestoreOrMergeRequest.restore(target, bucket, "", false), null);
+        history.changes.advance(change, 10, Duration.ZERO);
+
+        history.histories.purge(bucket, KEY);
+
+        history.changes.await(target, change, Duration.ofMinutes(1));
+        assertThat(history.sizes(target)).containsOnlyKeys("other");
+    }
+
     @Test
     void versioningCannotBeEnabledUntilARestoreHasEnded() {
         BucketId bucket = history.bucket(Versioning.OFF);
@@ -235,6 +349,39 @@ class HistorySequencesIT {
         history.run(RestoreOrMergeRequest.undelete(bucket, null, "", false));
 
         assertThat(history.sizes(bucket)).isEqualTo(Map.of("key", 2L));
+    }
+
+    @Test
+    void anUndeletionFindsTheObjectBehindManyDeleteMarkersOfSuspendedVersioning() {
+        BucketId bucket = history.bucket(Versioning.ENABLED);
+        catalogue.put(bucket, "key", 1);
+        catalogue.buckets.setVersioning(bucket, Versioning.SUSPENDED);
+        catalogue.put(bucket, "key", 2);
+        for (int i = 0; i < 1_100; i++) {
+            catalogue.delete(bucket, "key");
+        }
+
+        history.run(RestoreOrMergeRequest.undelete(bucket, null, "", false));
+
+        assertThat(history.sizes(bucket)).isEqualTo(Map.of("key", 2L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUndeletionReturnsTheOlderVersionIfItWasCurrentAgain(boolean markerFirst) {
+        BucketId bucket = history.bucket(Versioning.ENABLED);
+        catalogue.put(bucket, "key", 1);
+        catalogue.buckets.setVersioning(bucket, Versioning.SUSPENDED);
+        catalogue.put(bucket, "key", 2);
+        if (markerFirst) {
+            catalogue.delete(bucket, "key");
+        }
+        catalogue.delete(bucket, "key", VersionId.NULL);
+        catalogue.delete(bucket, "key");
+
+        history.run(RestoreOrMergeRequest.undelete(bucket, null, "", false));
+
+        assertThat(history.sizes(bucket)).isEqualTo(Map.of("key", 1L));
     }
 
     @Test

@@ -140,14 +140,14 @@ public final class HistoryServiceClient {
                 withDeadline().diff(request.toBuilder().setPageToken(token).build()));
     }
 
-    /** Deletes an object for good, also in snapshots and branches, and returns the number of its versions. */
-    public long purge(String bucket, String key) {
-        return withDeadline()
+    /** Deletes an object for good, also in snapshots and branches. */
+    public PurgeResult purge(String bucket, String key) {
+        var response = withDeadline()
                 .purgeObject(PurgeObjectRequest.newBuilder()
                         .setBucket(bucket)
                         .setKey(key)
-                        .build())
-                .getVersions();
+                        .build());
+        return new PurgeResult(response.getVersions(), response.getRemainingBranchesList());
     }
 
     /** With an empty name, the snapshot is named after the time. */
