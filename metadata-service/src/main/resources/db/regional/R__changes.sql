@@ -601,3 +601,24 @@ begin
     where change_id = p_change;
     return true;
 end $$;
+
+-- Ends a change that is not visible yet, and leaves its staged rows to the background. Waits for its running step.
+create or replace function cancel_change(p_bucket uuid, p_change uuid) returns void
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+declare
+    c bucket_change;
+begin
+    select * into c from bucket_change where change_id = p_change and bucket_id = p_bucket for update;
+    if not found then
+        perform refuse('NOT_FOUND', format('the bucket has no change with the id %s', p_change));
+    elsif c.published is not null then
+        perform refuse('INVALID_BUCKET_STATE', 'the change is visible already: undo it with a restore');
+    elsif c.kind = 'EXTRACT' then
+        perform refuse('INVALID_BUCKET_STATE', 'the extraction of an archive cannot be cancelled');
+    elsif c.state = 'PREPARING' then
+        perform lock_bucket_exclusively(p_bucket);
+        insert into discarded_bucket values (p_change);
+        update bucket set change_id = null where bucket_id = p_bucket;
+        update bucket_change set state = 'CANCELLED' where change_id = p_change;
+    end if;
+end $$;

@@ -262,6 +262,7 @@ class HistoryCommandsIT {
         undo(output);
         assertThat(content("published")).isEqualTo(Map.of("index", "hotfix", "style", "old"));
 
+        assertThat(refused("bucket history published --cancel")).contains("nothing was cancelled");
         assertThat(anvil("admin audit")).containsPattern("branch.merge +published +started from published-next, overw");
         assertThat(anvil("bucket branch list published")).contains("published-next");
         anvil("bucket branch delete published-next");

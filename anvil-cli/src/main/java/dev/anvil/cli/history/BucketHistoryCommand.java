@@ -4,9 +4,12 @@ import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.history.Branch;
 import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.BucketHistory;
+import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.SnapshotSchedule;
@@ -42,6 +45,9 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                     "How long deleted and overwritten objects are kept: for example 7d, off, or default. Older history is deleted for good.")
     private @Nullable HistoryRetention retention;
 
+    @Option(names = "--cancel", description = "Cancel the restore, undeletion or merge that is being prepared.")
+    private boolean cancel;
+
     /** @param duration empty for the retention of the installation */
     private record HistoryRetention(Optional<Duration> duration) {
         static final class Converter implements ITypeConverter<HistoryRetention> {
@@ -62,6 +68,11 @@ public final class BucketHistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (cancel) {
+            try (GatewayConnection server = history.open()) {
+                cancelRunningChange(server.history());
+            }
+        }
         BucketHistory state = history.send(server -> retention == null
                 ? server.describe(bucket)
                 : retention
@@ -70,6 +81,15 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                         .orElseGet(() -> server.useDefaultRetention(bucket)));
         return history.show(
                 state, () -> settings(state) + changes(state.changes()) + massDeletion(state.massDeletion()));
+    }
+
+    private void cancelRunningChange(HistoryServiceClient server) {
+        BucketChangeInfo running = server.describe(bucket).changes().stream()
+                .filter(change -> !change.hasEnded())
+                .findFirst()
+                .orElseThrow(() -> new ClientFailure("nothing was cancelled: no restore or merge of " + bucket
+                        + " is running. `anvil bucket history " + bucket + "` shows how to undo the last ones"));
+        server.cancel(bucket, running.id());
     }
 
     private String settings(BucketHistory state) {

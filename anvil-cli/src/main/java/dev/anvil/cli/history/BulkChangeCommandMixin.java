@@ -64,8 +64,9 @@ final class BulkChangeCommandMixin {
                 return true;
             });
         } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
-                // The change would exceed a quota, and has ended.
+            Status.Code code = e.getStatus().getCode();
+            if (code == Status.Code.RESOURCE_EXHAUSTED || code == Status.Code.FAILED_PRECONDITION) {
+                // The change has ended: it would exceed a quota, or was cancelled.
                 throw e;
             }
             throw new ClientFailure(

@@ -55,6 +55,7 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntryInfo e
             Map.entry("bucket.restore", "started to restore an earlier state of {subject}"),
             Map.entry("bucket.setting policy set, public", "made {subject} public"),
             Map.entry("object.undelete", "started to restore deleted files in {subject}"),
+            Map.entry("change.cancel", "cancelled a restore or a merge of {subject}"),
             Map.entry("object.purge", "deleted {detail} in {subject} permanently"),
             Map.entry("history.retention", "changed how long {subject} keeps its history"),
             Map.entry("snapshot.create", "took a snapshot of {subject}"),

@@ -21,6 +21,8 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.anvil.api.v1.Branch;
 import dev.anvil.api.v1.BranchCredentials;
 import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.CancelChangeRequest;
+import dev.anvil.api.v1.CancelChangeResponse;
 import dev.anvil.api.v1.ChangeOptions;
 import dev.anvil.api.v1.ChangeResponse;
 import dev.anvil.api.v1.CreateBranchRequest;
@@ -147,6 +149,7 @@ final class AuthorizingHistoryApi {
         add(HistoryServiceGrpc.getUndeleteMethod(), this::undelete);
         add(HistoryServiceGrpc.getMergeMethod(), this::merge);
         add(HistoryServiceGrpc.getGetChangeMethod(), this::getChange);
+        add(HistoryServiceGrpc.getCancelChangeMethod(), this::cancelChange);
         add(HistoryServiceGrpc.getDiffMethod(), this::diff);
         add(HistoryServiceGrpc.getPurgeObjectMethod(), this::purgeObject);
         add(HistoryServiceGrpc.getCreateSnapshotMethod(), this::createSnapshot);
@@ -277,6 +280,22 @@ final class AuthorizingHistoryApi {
         return caller.allows(authorizer, toList(bucket, change.getPrefix(), false))
                 ? change
                 : change.toBuilder().clearPrefix().clearConflicts().build();
+    }
+
+    /** Needs the action that starts such a change. */
+    private CancelChangeResponse cancelChange(ApiCaller caller, CancelChangeRequest request) {
+        Bucket bucket = describe(caller, request.getBucket());
+        BucketChange change = historyOf(caller, bucket).getChangesList().stream()
+                .filter(listed -> listed.getChangeId().equals(request.getChangeId()))
+                .findFirst()
+                .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the bucket has no change with this id"));
+        require(
+                caller,
+                change.getKind() == BucketChange.Kind.MERGE
+                        ? RequiredHistoryPermission.of(BUCKET_MERGE, new Resource.OfBucket(bucket))
+                        : RequiredHistoryPermission.of(
+                                OBJECT_RESTORE, new Resource.OfAllKeys(bucket, change.getPrefix())));
+        return forward(caller, stub -> stub.cancelChange(request));
     }
 
     private Differences diff(ApiCaller caller, DiffRequest request) {

@@ -81,8 +81,10 @@ class AuthorizingHistoryApiTest {
                         .setRetention(com.google.protobuf.Duration.newBuilder().setSeconds(3_600))
                         .setBranch(Branch.newBuilder().setBaseBucket("photos"))
                         .setHistoryBytes(7)
-                        .addChanges(BucketChange.newBuilder().setPrefix("alice/"))
-                        .addChanges(BucketChange.newBuilder().setPrefix("bob/"))
+                        .addChanges(BucketChange.newBuilder().setChangeId("a").setPrefix("alice/"))
+                        .addChanges(BucketChange.newBuilder().setChangeId("b").setPrefix("bob/"))
+                        .addChanges(
+                                BucketChange.newBuilder().setChangeId("merge").setKind(BucketChange.Kind.MERGE))
                         .build());
         metadata.responses.put(
                 "CreateBranch",
@@ -107,6 +109,7 @@ class AuthorizingHistoryApiTest {
             String request = switch (name) {
                 case "ListDeletedBuckets" -> "";
                 case "CreateBranch" -> "bucket: 'photos' branch: 'draft'";
+                case "CancelChange" -> "bucket: 'photos' change_id: 'merge'";
                 case "PurgeObject" -> "bucket: 'photos' key: 'cat'";
                 default -> "bucket: 'photos'";
             };
@@ -249,6 +252,9 @@ class AuthorizingHistoryApiTest {
             Restore            | true  | prefix: 'alice/2026/' options {dry_run: true}
             Undelete           | true  | prefix: 'alice/a' single_key: true
             GetChange          | true  | change_id: 'a'
+            CancelChange       | true  | change_id: 'a'
+            CancelChange       | false | change_id: 'b'
+            CancelChange       | false | change_id: 'merge'
             ListSnapshots      | true  | ""
             Restore            | false | prefix: 'alice'
             Undelete           | false | ""

@@ -126,7 +126,10 @@ public final class RestoreAndMergeExecutor {
         throw RefusalReason.CONFLICT.failure("another restore or merge of the bucket is running: try again later");
     }
 
-    /** Works on a change until it has ended or the time is over, and returns its state. Throws if it was refused. */
+    /**
+     * Works on a change until it has ended or the time is over, and returns its state. Throws if it was refused or
+     * cancelled.
+     */
     public RestoreOrMergeJob await(BucketId bucket, UUID id, Duration time) {
         LoopDeadline limit = LoopDeadline.of(time);
         RestoreOrMergeJob change = get(bucket, id);
@@ -134,10 +137,18 @@ public final class RestoreAndMergeExecutor {
             advanceOrPause(List.of(id));
             change = get(bucket, id);
         }
+        if (change.state() == RestoreOrMergeJob.State.CANCELLED) {
+            throw RefusalReason.INVALID_BUCKET_STATE.failure("the change was cancelled, and nothing was changed");
+        }
         if (change.refusal() != null && !change.isRunning()) {
             throw RefusalReason.QUOTA_EXCEEDED.failure(change.refusal());
         }
         return change;
+    }
+
+    /** Ends a change that is still prepared. Throws if it is visible already. */
+    public void cancel(BucketId bucket, UUID id) {
+        database.call("select cancel_change(?, ?)", bucket.value(), id);
     }
 
     private RestoreOrMergeJob get(BucketId bucket, UUID id) {

@@ -42,7 +42,8 @@ public record RestoreOrMergeJob(
         PREPARING,
         APPLYING,
         DONE,
-        CONFLICT
+        CONFLICT,
+        CANCELLED
     }
 
     public boolean isRunning() {

@@ -3,6 +3,8 @@ package dev.anvil.metadata.rpc;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.CancelChangeRequest;
+import dev.anvil.api.v1.CancelChangeResponse;
 import dev.anvil.api.v1.ChangeOptions;
 import dev.anvil.api.v1.ChangeResponse;
 import dev.anvil.api.v1.CreateBranchRequest;
@@ -196,6 +198,13 @@ final class BucketHistoryService extends UnaryGrpcService {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         UUID id = read(request.getChangeId(), UUID::fromString);
         return HistoryProtoConverter.message(changes.await(bucket.id(), id, CHANGE_WAIT));
+    }
+
+    CancelChangeResponse cancelChange(CancelChangeRequest request) {
+        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+        UUID id = read(request.getChangeId(), UUID::fromString);
+        record("change.cancel", bucket, id.toString(), () -> changes.cancel(bucket.id(), id));
+        return CancelChangeResponse.getDefaultInstance();
     }
 
     /** The differences between two states are those that a restore of the second one would make to the first one. */

@@ -45,6 +45,9 @@ class VersionedMigrationsTest {
                     "regional/V9__quotas_of_changes.sql",
                     "d265b40a440243db685eb0e1df9ebba0a5fa4c4071201336c31e3642361f0e80"),
             entry(
+                    "regional/V11__cancelled_changes.sql",
+                    "64e430cd1f0d72b0d4890f2426bc31b0322bbca811da04c574c308b7e64a9599"),
+            entry(
                     "regional/V10__recent_requests.sql",
                     "77ce46f1a6409604d9fd68641d54610b28de86413e4b4d023124f03fac16f862"));
 

@@ -272,6 +272,40 @@ class HistorySequencesIT {
     }
 
     @Test
+    void aMergeCanBeCancelledUntilItIsVisible() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        BucketId branch = history.branch(bucket);
+        history.putMultipart(branch, "key", 1);
+        RestoreOrMergeRequest request = RestoreOrMergeRequest.merge(bucket, branch, false);
+        UUID cancelled = history.changes.start(request, null);
+        history.changes.advance(cancelled, 10, Duration.ZERO);
+        catalogue.put(bucket, "written", 2);
+        assertThatExceptionOfType(ServiceFailure.class)
+                .isThrownBy(() -> history.changes.cancel(branch, cancelled))
+                .matches(failure -> failure.is(RefusalReason.NOT_FOUND));
+
+        history.changes.cancel(bucket, cancelled);
+
+        assertThatExceptionOfType(ServiceFailure.class)
+                .isThrownBy(() -> history.changes.await(bucket, cancelled, Duration.ofMinutes(1)))
+                .withMessageContaining("was cancelled");
+        assertThat(history.sizes(bucket)).containsOnlyKeys("written");
+        catalogue.expireHistory();
+        assertThat(history.count("select count(*) from object_version where bucket_id = '" + cancelled + "'"))
+                .isZero();
+
+        UUID next = history.changes.start(request, null);
+        // A repeated call does not affect the next change.
+        history.changes.cancel(bucket, cancelled);
+        history.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, next);
+        assertThatExceptionOfType(ServiceFailure.class)
+                .isThrownBy(() -> history.changes.cancel(bucket, next))
+                .withMessageContaining("visible already");
+        history.advanceWhile(RestoreOrMergeJob.State.APPLYING, bucket, next);
+        assertThat(history.sizes(bucket)).containsOnlyKeys("key", "written");
+    }
+
+    @Test
     void versioningCannotBeEnabledUntilARestoreHasEnded() {
         BucketId bucket = history.bucket(Versioning.OFF);
         catalogue.put(bucket, "key", 1);

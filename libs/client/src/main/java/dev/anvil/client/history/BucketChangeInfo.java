@@ -41,7 +41,9 @@ public record BucketChangeInfo(
         APPLYING,
         DONE,
         /** Nothing was changed. */
-        CONFLICT
+        CONFLICT,
+        /** Nothing was changed. */
+        CANCELLED
     }
 
     public BucketChangeInfo {
@@ -57,7 +59,7 @@ public record BucketChangeInfo(
     }
 
     public boolean hasEnded() {
-        return state == State.DONE || state == State.CONFLICT;
+        return state != State.PREPARING && state != State.APPLYING;
     }
 
     static BucketChangeInfo of(dev.anvil.api.v1.BucketChange message) {
@@ -75,6 +77,7 @@ public record BucketChangeInfo(
                     case APPLYING -> State.APPLYING;
                     case DONE -> State.DONE;
                     case CONFLICT -> State.CONFLICT;
+                    case CANCELLED -> State.CANCELLED;
                 },
                 message.getPrefix(),
                 TimeProtoConverter.instant(message.getStarted()),

@@ -1,5 +1,6 @@
 package dev.anvil.client.history;
 
+import dev.anvil.api.v1.CancelChangeRequest;
 import dev.anvil.api.v1.CreateBranchRequest;
 import dev.anvil.api.v1.CreateSnapshotRequest;
 import dev.anvil.api.v1.DeleteBranchRequest;
@@ -117,6 +118,15 @@ public final class HistoryServiceClient {
                 options -> withDeadline()
                         .merge(request.toBuilder().setOptions(options).build()),
                 id -> change(branch.baseBucket(), id));
+    }
+
+    /** Ends a change that is still prepared, so that it changes nothing. */
+    public void cancel(String bucket, String changeId) {
+        var _ = withDeadline()
+                .cancelChange(CancelChangeRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setChangeId(changeId)
+                        .build());
     }
 
     private BucketChangeInfo change(String bucket, String id) {
