@@ -204,7 +204,7 @@ class HistoryCommandsIT {
         put("customers-edited", "4711", "personal, edited");
 
         assertThat(refused("object purge customers/4711"))
-                .contains("1 version deleted for good", "object purge customers-edited/4711")
+                .contains("2 versions deleted for good", "object purge customers-edited/4711")
                 .doesNotContain("customers-encrypted");
         assertThat(content("customers-encrypted")).isEmpty();
 
