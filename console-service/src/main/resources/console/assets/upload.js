@@ -91,7 +91,7 @@ class Upload {
     let stored = [];
     if (known) {
       try {
-        stored = await call('GET', url(`${this.path}/${encodeURIComponent(known.id)}`, {key}));
+        stored = await callUntilServed('GET', url(`${this.path}/${encodeURIComponent(known.id)}`, {key}));
         this.id = known.id;
       } catch {
         // The upload has expired. A new one begins.
@@ -146,7 +146,7 @@ class Upload {
 
   async finish() {
     if (this.id) {
-      await call('POST', url(`${this.path}/${encodeURIComponent(this.id)}/complete`, {key: this.key, keep: this.keep}));
+      await callUntilServed('POST', url(`${this.path}/${encodeURIComponent(this.id)}/complete`, {key: this.key, keep: this.keep}));
       this.forget();
     }
     this.state = 'done';
@@ -235,6 +235,24 @@ async function occupy(task, upload) {
   }
 }
 
+/** Requests that list the parts of an upload need memory, and are refused while the console is busy. */
+async function callUntilServed(method, path) {
+  for (let attempts = 1; ; attempts++) {
+    try {
+      return await call(method, path);
+    } catch (failure) {
+      if (failure.status !== 503 || attempts === ATTEMPTS) {
+        throw failure;
+      }
+      await backOff(attempts);
+    }
+  }
+}
+
+function backOff(attempts) {
+  return new Promise(resolve => setTimeout(resolve, Math.random() * 500 * 2 ** attempts));
+}
+
 async function attempt(upload, part) {
   for (let attempts = 1; ; attempts++) {
     try {
@@ -245,7 +263,7 @@ async function attempt(upload, part) {
         upload.parts.unshift(part);
         throw failure;
       }
-      await new Promise(resolve => setTimeout(resolve, Math.random() * 500 * 2 ** attempts));
+      await backOff(attempts);
       if (upload.state !== 'running') {
         upload.parts.unshift(part);
         return;

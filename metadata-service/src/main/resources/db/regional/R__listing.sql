@@ -392,9 +392,12 @@ begin
     end loop;
 end $$;
 
--- ListMultipartUploads: pending uploads by key, then by age, which is the order of their ids.
+-- ListMultipartUploads: pending uploads by key, then by age, which is the order of their ids. A page ends early when
+-- its attributes and tags have p_bytes.
+drop function if exists list_uploads(uuid, text, text, text, text, integer);
 create or replace function list_uploads(
-    p_bucket uuid, p_prefix text, p_delimiter text, p_key_marker text, p_upload_marker text, p_limit integer
+    p_bucket uuid, p_prefix text, p_delimiter text, p_key_marker text, p_upload_marker text, p_limit integer,
+    p_bytes integer
 ) returns table (
     kind integer, key text, upload_id text, initiated timestamptz, initiated_by uuid, attributes jsonb, tags jsonb,
     checksum_algorithm text, checksum_full_object boolean
@@ -411,6 +414,7 @@ declare
     last_upload text;
     u record;
     found_entries integer := 0;
+    found_bytes integer := 0;
     jumped boolean := p_limit > 0;
 begin
     if p_upload_marker <> '' and starts_with(p_key_marker, p_prefix) then
@@ -427,7 +431,7 @@ begin
                 and (n.key, n.upload_id) >= (position, position_in_key) and n.key < beyond
             order by n.key, n.upload_id
         loop
-            if found_entries = p_limit then
+            if found_entries = p_limit or found_bytes >= p_bytes then
                 kind := 2;
                 key := last_key;
                 upload_id := last_upload;
@@ -457,6 +461,7 @@ begin
             checksum_algorithm := u.checksum_algorithm;
             checksum_full_object := u.checksum_full_object;
             return next;
+            found_bytes := found_bytes + octet_length(concat(attributes, tags));
             last_key := u.key;
             last_upload := u.upload_id;
         end loop;

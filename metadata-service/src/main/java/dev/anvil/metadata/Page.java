@@ -5,6 +5,13 @@ import java.util.function.Function;
 
 /** A page of a list, and whether more items follow. */
 public record Page<T>(List<T> items, boolean more) {
+
+    /**
+     * If clients decide about the size of the items, a page ends after the item with which it reaches this size. A
+     * request has 3 MiB, and a page is copied several times on its way.
+     */
+    public static final int MAX_BYTES = 512 << 10;
+
     public Page {
         items = List.copyOf(items);
     }

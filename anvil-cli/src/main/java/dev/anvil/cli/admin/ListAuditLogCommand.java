@@ -36,7 +36,7 @@ final class ListAuditLogCommand implements Callable<Integer> {
         Map<String, String> tenants = new HashMap<>();
         return admin.run(
                 server -> {
-                    List<AuditEntryInfo> entries = server.audit(limit);
+                    List<AuditEntryInfo> entries = server.audit(limit).toList();
                     if (entries.stream()
                             .anyMatch(entry -> USER.matcher(entry.actor()).find())) {
                         server.tenants().forEach(tenant -> tenants.put(tenant.accountId(), tenant.name()));

@@ -9,6 +9,7 @@ import dev.anvil.client.DriveSpace;
 import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.history.BucketHistory;
+import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.GatewaySettings;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -56,7 +57,8 @@ final class AdminHomeController {
         AdminServiceClient server = client.administration(session);
         DriveSpace space = addStatus(server, model);
         model.addAttribute("forecast", SpaceForecast.text(server.traffic(Instant.EPOCH), space.freeBytes()));
-        model.addAttribute("changes", AuditSentence.newest(client, session, MAX_ROWS));
+        model.addAttribute(
+                "changes", AuditSentence.newest(client, session, MAX_ROWS).toList());
         model.addAttribute("grafana", settings.grafana());
         return "admin/home";
     }
@@ -88,6 +90,7 @@ final class AdminHomeController {
 
     /** @param opened the buckets that were last opened in this browser; the newest buckets follow them */
     @GetMapping("/admin/home/buckets")
+    @ReservesMemory
     String recentBuckets(@RequestParam(defaultValue = "") List<String> opened, ConsoleSession session, Model model) {
         BucketServiceClient buckets = client.buckets(session);
         List<String> first = opened.stream().limit(MAX_ROWS).toList();

@@ -1,6 +1,7 @@
 package dev.anvil.console.admin;
 
 import dev.anvil.client.AuditEntryInfo;
+import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import java.util.List;
@@ -24,12 +25,12 @@ final class AuditController {
     }
 
     @GetMapping("/admin/audit")
+    @ReservesMemory
     String audit(@RequestParam(defaultValue = "") String q, ConsoleSession session, Model model) {
-        List<AuditSentence> lines =
-                AuditSentence.newest(client, session, q.isBlank() ? MAX_SHOWN : MAX_SEARCHED).stream()
-                        .filter(line -> matches(line, q.strip().toLowerCase(Locale.ROOT)))
-                        .limit(MAX_SHOWN)
-                        .toList();
+        List<AuditSentence> lines = AuditSentence.newest(client, session, q.isBlank() ? MAX_SHOWN : MAX_SEARCHED)
+                .filter(line -> matches(line, q.strip().toLowerCase(Locale.ROOT)))
+                .limit(MAX_SHOWN)
+                .toList();
         model.addAttribute("lines", lines);
         model.addAttribute("q", q);
         model.addAttribute("searched", MAX_SEARCHED);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An entry of the audit log as a sentence, such as "admin made photos public".
@@ -123,13 +124,11 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntryInfo e
     public record Fragment(String text, boolean name) {}
 
     /** Returns the newest entries. */
-    static List<AuditSentence> newest(SignedInGatewayClient client, ConsoleSession session, int limit) {
+    static Stream<AuditSentence> newest(SignedInGatewayClient client, ConsoleSession session, int limit) {
         AdminServiceClient server = client.administration(session);
-        List<AuditEntryInfo> entries = server.audit(limit);
+        Stream<AuditEntryInfo> entries = server.audit(limit);
         TenantInfo own = server.tenant(client.profile(session).tenant());
-        return entries.stream()
-                .map(entry -> of(entry, own.name(), own.accountId()))
-                .toList();
+        return entries.map(entry -> of(entry, own.name(), own.accountId()));
     }
 
     /** Names in the reader's tenant are short. Others keep their tenant or account, since each can have an "admin". */

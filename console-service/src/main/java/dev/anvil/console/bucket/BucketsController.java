@@ -5,6 +5,7 @@ import dev.anvil.client.BucketServiceClient;
 import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.client.history.BucketHistory;
 import dev.anvil.client.history.DeletedBucketInfo;
+import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
@@ -46,6 +47,7 @@ final class BucketsController {
     }
 
     @GetMapping("/buckets")
+    @ReservesMemory
     String buckets(@RequestParam(defaultValue = "") String q, ConsoleSession session, Model model) {
         BucketServiceClient buckets = api.buckets(session);
         // Some people may only read objects whose names they know.

@@ -1,6 +1,6 @@
 package dev.anvil.console.bucket;
 
-import dev.anvil.client.BucketEntry;
+import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.IamClientFactory;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -8,6 +8,7 @@ import dev.anvil.console.session.ConsoleSession;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -34,6 +35,7 @@ final class CommandPaletteController {
             Map<String, String> settings) {}
 
     @GetMapping("/palette")
+    @ReservesMemory
     PaletteNames names(ConsoleSession session) {
         Map<String, String> settings = new LinkedHashMap<>(Map.of("history", "History"));
         for (BucketSettingDocument setting : BucketSettingDocument.values()) {
@@ -44,10 +46,8 @@ final class CommandPaletteController {
             settings.put("quota", "Quota");
         }
         return new PaletteNames(
-                EmptyIfAccessDenied.get(() -> api.buckets(session).list("")).orElse(List.of()).stream()
-                        .map(BucketEntry::name)
-                        .limit(MAX_NAMES)
-                        .toList(),
+                EmptyIfAccessDenied.get(() -> api.buckets(session).names(MAX_NAMES))
+                        .orElse(List.of()),
                 identities("User", session),
                 identities("Group", session),
                 identities("Role", session),
@@ -55,11 +55,9 @@ final class CommandPaletteController {
     }
 
     private List<String> identities(String kind, ConsoleSession session) {
-        return EmptyIfAccessDenied.get(() -> iam.as(session)
-                        .call("List" + kind + "s", Map.of("MaxItems", String.valueOf(MAX_NAMES)))
-                        .members(kind + "s"))
-                .orElse(List.of())
-                .stream()
+        return EmptyIfAccessDenied.get(() -> iam.as(session).list("List" + kind + "s", kind + "s", Map.of()))
+                .orElseGet(Stream::empty)
+                .limit(MAX_NAMES)
                 .map(identity -> identity.text(kind + "Name"))
                 .toList();
     }

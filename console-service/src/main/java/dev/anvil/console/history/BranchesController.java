@@ -9,6 +9,7 @@ import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.BucketHistory;
 import dev.anvil.client.history.CreatedBranch;
 import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
@@ -94,6 +95,7 @@ final class BranchesController {
 
     /** Shows what a merge would change. */
     @GetMapping("/buckets/{bucket}/merge")
+    @ReservesMemory
     String review(@PathVariable String bucket, ConsoleSession session, Model model) {
         HistoryServiceClient history = api.history(session);
         Branch branch = branch(history, bucket);

@@ -6,6 +6,7 @@ import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PendingBucketChange;
+import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -56,6 +57,7 @@ final class RestoreController {
 
     /** Returns the dialog that lists what a restore would change. */
     @GetMapping("/buckets/{bucket}/history/restore")
+    @ReservesMemory
     String preview(
             @PathVariable String bucket,
             @RequestParam(defaultValue = "") String prefix,
@@ -81,6 +83,7 @@ final class RestoreController {
     }
 
     @PostMapping("/buckets/{bucket}/history/restore")
+    @ReservesMemory
     @ResponseBody
     RestoreOrMergeResult restore(
             @PathVariable String bucket, @RequestBody Selection selection, ConsoleSession session) {
@@ -88,6 +91,7 @@ final class RestoreController {
     }
 
     @PostMapping("/buckets/{bucket}/history/undelete")
+    @ReservesMemory
     @ResponseBody
     RestoreOrMergeResult undelete(
             @PathVariable String bucket, @RequestBody Selection selection, ConsoleSession session) {

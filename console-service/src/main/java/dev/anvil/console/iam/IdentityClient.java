@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -32,10 +33,9 @@ final class IdentityClient {
         return parameters;
     }
 
-    List<IamIdentityInfo> list(IamIdentityType kind) {
-        return iam.list("List" + kind.title() + "s", kind.title() + "s", Map.of()).stream()
-                .map(element -> IamIdentityInfo.of(kind, element))
-                .toList();
+    Stream<IamIdentityInfo> list(IamIdentityType kind) {
+        return iam.list("List" + kind.title() + "s", kind.title() + "s", Map.of())
+                .map(element -> IamIdentityInfo.of(kind, element));
     }
 
     IamIdentityInfo get(IamIdentityType kind, String name) {
@@ -70,9 +70,7 @@ final class IdentityClient {
 
     /** Returns the ARNs of the attached policies. */
     List<String> attachedPolicies(IamIdentityType kind, String name) {
-        return iam
-                .list("ListAttached" + kind.title() + "Policies", "AttachedPolicies", kind.nameParameter(name))
-                .stream()
+        return iam.list("ListAttached" + kind.title() + "Policies", "AttachedPolicies", kind.nameParameter(name))
                 .map(policy -> policy.text(POLICY_ARN))
                 .toList();
     }
@@ -86,7 +84,7 @@ final class IdentityClient {
     }
 
     List<String> inlinePolicies(IamIdentityType kind, String name) {
-        return iam.list("List" + kind.title() + "Policies", "PolicyNames", kind.nameParameter(name)).stream()
+        return iam.list("List" + kind.title() + "Policies", "PolicyNames", kind.nameParameter(name))
                 .map(XmlResponseElement::text)
                 .toList();
     }
@@ -149,7 +147,7 @@ final class IdentityClient {
     }
 
     private List<String> names(IamIdentityType kind, String action, String element, Map<String, String> parameters) {
-        return iam.list(action, element, parameters).stream()
+        return iam.list(action, element, parameters)
                 .map(item -> item.text(kind.title() + "Name"))
                 .toList();
     }
@@ -163,7 +161,7 @@ final class IdentityClient {
     }
 
     List<AccessKeyInfo> keys(String user) {
-        return iam.list("ListAccessKeys", "AccessKeyMetadata", IamIdentityType.USER.nameParameter(user)).stream()
+        return iam.list("ListAccessKeys", "AccessKeyMetadata", IamIdentityType.USER.nameParameter(user))
                 .map(key -> new AccessKeyInfo(
                         key.text(KEY_ID),
                         key.text("Status").equals("Active"),

@@ -1,5 +1,6 @@
 package dev.anvil.console.iam;
 
+import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -47,6 +49,7 @@ final class IdentityController {
     }
 
     @GetMapping("/access/{kinds}")
+    @ReservesMemory
     String list(
             @PathVariable String kinds,
             @RequestParam(defaultValue = "") String q,
@@ -62,10 +65,9 @@ final class IdentityController {
         return "access/identities";
     }
 
-    private static List<IamIdentityInfo> matching(List<IamIdentityInfo> all, String q) {
+    private static List<IamIdentityInfo> matching(Stream<IamIdentityInfo> all, String q) {
         String words = q.strip().toLowerCase(Locale.ROOT);
-        return all.stream()
-                .filter(identity -> identity.name().toLowerCase(Locale.ROOT).contains(words))
+        return all.filter(identity -> identity.name().toLowerCase(Locale.ROOT).contains(words))
                 .limit(MAX_SHOWN)
                 .toList();
     }
@@ -104,6 +106,7 @@ final class IdentityController {
     }
 
     @GetMapping("/access/{kinds}/{name}")
+    @ReservesMemory
     String show(@PathVariable String kinds, @PathVariable String name, SelectedAccount account, Model model) {
         IamIdentityType kind = IamIdentityType.of(kinds);
         IdentityClient identities = account.identities();
@@ -114,17 +117,15 @@ final class IdentityController {
         model.addAttribute("inline", inlinePolicies(identities, kind, name));
         model.addAttribute(
                 "policies",
-                EmptyIfAccessDenied.get(() -> account.policies().list()).orElse(List.of()).stream()
-                        .limit(MAX_SHOWN)
-                        .toList());
+                EmptyIfAccessDenied.get(() -> account.policies().list(MAX_SHOWN))
+                        .orElse(List.of()));
         if (kind != IamIdentityType.ROLE) {
             boolean user = kind == IamIdentityType.USER;
             model.addAttribute("related", user ? identities.groupsOf(name) : identities.members(name));
             model.addAttribute(
                     "others",
                     EmptyIfAccessDenied.get(() -> identities.list(user ? IamIdentityType.GROUP : IamIdentityType.USER))
-                            .orElse(List.of())
-                            .stream()
+                            .orElseGet(Stream::empty)
                             .map(IamIdentityInfo::name)
                             .limit(MAX_SHOWN)
                             .toList());

@@ -5,6 +5,7 @@ import dev.anvil.console.peer.IamClient;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The managed policies of the account, as the person may see and change them. */
 final class ManagedPolicyClient {
@@ -19,8 +20,11 @@ final class ManagedPolicyClient {
         this.iam = iam;
     }
 
-    List<ManagedPolicyInfo> list() {
-        return iam.list("ListPolicies", "Policies", Map.of()).stream()
+    /** Returns the first policies: those of the account, and then the predefined ones. */
+    List<ManagedPolicyInfo> list(int limit) {
+        return Stream.of("Local", "AWS")
+                .flatMap(scope -> iam.list("ListPolicies", "Policies", Map.of("Scope", scope)))
+                .limit(limit)
                 .map(ManagedPolicyInfo::of)
                 .toList();
     }
@@ -69,7 +73,7 @@ final class ManagedPolicyClient {
 
     /** Returns the versions except the default one, the newest first. */
     private List<String> otherVersions(String arn) {
-        return iam.list("ListPolicyVersions", "Versions", Map.of(ARN, arn)).stream()
+        return iam.list("ListPolicyVersions", "Versions", Map.of(ARN, arn))
                 .filter(version -> version.text("IsDefaultVersion").equals("false"))
                 .map(version -> version.text(VERSION))
                 .toList();

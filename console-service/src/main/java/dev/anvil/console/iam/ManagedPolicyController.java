@@ -1,12 +1,12 @@
 package dev.anvil.console.iam;
 
 import dev.anvil.client.ShellArgumentQuoter;
+import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
 import java.util.Set;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -21,16 +21,12 @@ final class ManagedPolicyController {
     private static final String LIST = "/access/policies";
 
     @GetMapping(LIST)
+    @ReservesMemory
     String list(SelectedAccount account, Model model) {
         model.addAttribute("may", account.may(SelectedAccount.ANY_RESOURCE));
         model.addAttribute("most", MAX_SHOWN);
-        EmptyIfAccessDenied.get(() -> account.policies().list())
-                .ifPresent(all -> model.addAttribute(
-                        "policies",
-                        all.stream()
-                                .sorted(Comparator.comparing(ManagedPolicyInfo::predefined))
-                                .limit(MAX_SHOWN)
-                                .toList()));
+        EmptyIfAccessDenied.get(() -> account.policies().list(MAX_SHOWN))
+                .ifPresent(policies -> model.addAttribute("policies", policies));
         return "access/policies";
     }
 

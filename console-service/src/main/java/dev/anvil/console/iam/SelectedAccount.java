@@ -2,8 +2,6 @@ package dev.anvil.console.iam;
 
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.AppAdminRole;
-import dev.anvil.client.BucketDetail;
-import dev.anvil.client.BucketEntry;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.IamClient;
 import dev.anvil.console.peer.IamClientFactory;
@@ -12,7 +10,6 @@ import dev.anvil.console.session.ConsoleSession;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The account whose users a page shows. Controllers get it as an argument, and templates as {@code account}. It is the
@@ -66,11 +63,10 @@ public final class SelectedAccount {
 
     /** Returns the first buckets, for suggestions; none if the person may not list them. */
     public List<String> buckets() {
-        Stream<String> names = byAdminRole
-                ? administration().buckets(tenant, "").stream().map(BucketDetail::name)
-                : EmptyIfAccessDenied.get(() -> api.buckets(session).list("")).orElse(List.of()).stream()
-                        .map(BucketEntry::name);
-        return names.limit(MAX_CHOICES).toList();
+        return byAdminRole
+                ? administration().bucketNames(tenant, MAX_CHOICES)
+                : EmptyIfAccessDenied.get(() -> api.buckets(session).names(MAX_CHOICES))
+                        .orElse(List.of());
     }
 
     /** Returns the actions of IAM that the person may perform, so that pages show no button that would fail. */

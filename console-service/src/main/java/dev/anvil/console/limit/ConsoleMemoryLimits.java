@@ -33,9 +33,9 @@ public record ConsoleMemoryLimits(
         ConsoleMemoryLimits memory = new ConsoleMemoryLimits(
                 budget.open("console connections", MemoryArea.HEAP, 20 * MIB),
                 new RequestMemoryLimiter(budget.open("console forms", MemoryArea.HEAP, 6 * MIB)),
-                new RequestMemoryLimiter(budget.open("console previews", MemoryArea.HEAP, 24 * MIB)),
-                new RequestMemoryLimiter(budget.open("console transfers", MemoryArea.HEAP, 12 * MIB)),
-                budget.open("console sessions", MemoryArea.HEAP, 3 * MIB),
+                new RequestMemoryLimiter(budget.open("console previews", MemoryArea.HEAP, 32 * MIB)),
+                new RequestMemoryLimiter(budget.open("console transfers", MemoryArea.HEAP, 10 * MIB)),
+                budget.open("console sessions", MemoryArea.HEAP, 2 * MIB),
                 budget.open("console roles", MemoryArea.HEAP, MIB),
                 budget.open("console failed sign-ins", MemoryArea.HEAP, MIB));
         budget.requireSufficientMemory();

@@ -15,6 +15,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.handler.MappedInterceptor;
 
@@ -61,6 +62,20 @@ class LimitConfiguration {
             @Override
             public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
                 memory.previews().reservePage(request, SETTINGS_BYTES);
+                return true;
+            }
+        });
+    }
+
+    @Bean
+    static MappedInterceptor annotatedMemoryReservation(ConsoleMemoryLimits memory) {
+        return new MappedInterceptor(null, new HandlerInterceptor() {
+            @Override
+            public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
+                if (handler instanceof HandlerMethod method
+                        && method.getMethodAnnotation(ReservesMemory.class) instanceof ReservesMemory needed) {
+                    memory.previews().reservePage(request, (long) needed.mebibytes() << 20);
+                }
                 return true;
             }
         });

@@ -1,5 +1,6 @@
 package dev.anvil.console.object;
 
+import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.session.ConsoleSession;
@@ -75,6 +76,7 @@ final class BulkActionController {
     record Transferred(int copied, List<String> remaining, String after, String existing) {}
 
     @PostMapping("/buckets/{bucket}/delete")
+    @ReservesMemory(mebibytes = 8)
     Deletion delete(@PathVariable String bucket, @RequestBody Selection selection, ConsoleSession session) {
         S3Client client = s3.as(session);
         List<String> keys = new ArrayList<>();
@@ -117,6 +119,7 @@ final class BulkActionController {
 
     /** Deletes the delete markers, so that the objects appear again. */
     @PostMapping("/buckets/{bucket}/undelete")
+    @ReservesMemory
     Deletion undelete(@PathVariable String bucket, @RequestBody Restoration restoration, ConsoleSession session) {
         if (restoration.deleted().isEmpty()
                 || restoration.deleted().size() > PAGE_SIZE

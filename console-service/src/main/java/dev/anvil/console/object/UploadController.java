@@ -1,6 +1,7 @@
 package dev.anvil.console.object;
 
 import dev.anvil.console.limit.ConsoleMemoryLimits;
+import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.S3ClientFactory;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -149,17 +151,19 @@ final class UploadController {
     }
 
     @GetMapping("/{upload}")
+    @ReservesMemory
     List<StoredPart> parts(
             @PathVariable String bucket,
             @PathVariable String upload,
             @RequestParam String key,
             ConsoleSession session) {
-        return storedParts(s3.as(session), bucket, key, upload).stream()
+        return storedParts(s3.as(session), bucket, key, upload)
                 .map(part -> new StoredPart(part.partNumber(), part.size()))
                 .toList();
     }
 
     @PostMapping("/{upload}/complete")
+    @ReservesMemory
     void complete(
             @PathVariable String bucket,
             @PathVariable String upload,
@@ -167,7 +171,7 @@ final class UploadController {
             @RequestParam(defaultValue = "false") boolean keep,
             ConsoleSession session) {
         S3Client client = s3.as(session);
-        List<CompletedPart> parts = storedParts(client, bucket, key, upload).stream()
+        List<CompletedPart> parts = storedParts(client, bucket, key, upload)
                 .map(part -> CompletedPart.builder()
                         .partNumber(part.partNumber())
                         .eTag(part.eTag())
@@ -198,9 +202,9 @@ final class UploadController {
         throw refusal;
     }
 
-    private static List<Part> storedParts(S3Client client, String bucket, String key, String upload) {
-        return client.listPartsPaginator(list -> list.bucket(bucket).key(key).uploadId(upload)).parts().stream()
-                .toList();
+    /** Requests each page when it is needed. */
+    private static Stream<Part> storedParts(S3Client client, String bucket, String key, String upload) {
+        return client.listPartsPaginator(list -> list.bucket(bucket).key(key).uploadId(upload)).parts().stream();
     }
 
     /** The content is read once, while it is sent. After a failure the browser repeats the request. */

@@ -1,10 +1,10 @@
 package dev.anvil.console.peer;
 
+import dev.anvil.client.LazyPages;
 import dev.anvil.client.XmlResponseElement;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Calls the actions of IAM by name, with text parameters and a result in XML. With the SDK's client, which has a method
@@ -16,17 +16,15 @@ public interface IamClient {
 
     String accountId();
 
-    /** Returns all items of a list, whose pages are requested one after the other. */
-    default List<XmlResponseElement> list(String action, String element, Map<String, String> parameters) {
-        List<XmlResponseElement> items = new ArrayList<>();
-        Map<String, String> page = new HashMap<>(parameters);
-        page.put("MaxItems", "1000");
-        XmlResponseElement result;
-        do {
-            result = call(action, page);
-            items.addAll(result.members(element));
-            page.put("Marker", result.text("Marker"));
-        } while (result.text("IsTruncated").equals("true"));
-        return items;
+    /** Returns the items of a list. The first page is requested at once, and each further one when it is needed. */
+    default Stream<XmlResponseElement> list(String action, String element, Map<String, String> parameters) {
+        Map<String, String> request = new HashMap<>(parameters);
+        request.put("MaxItems", "1000");
+        return LazyPages.of(
+                        call(action, request), page -> page.text("IsTruncated").equals("true"), page -> {
+                            request.put("Marker", page.text("Marker"));
+                            return call(action, request);
+                        })
+                .flatMap(page -> page.members(element).stream());
     }
 }

@@ -13,6 +13,7 @@ import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.console.session.CredentialCheck;
 import dev.anvil.console.session.Credentials;
+import dev.anvil.console.session.UserNameLookup;
 import dev.anvil.runtime.memory.MemoryAccount;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
  * Calls the gRPC API of the gateways with the credentials of the signed-in person. All sessions share a connection;
  * their access tokens are cached.
  */
-public final class SignedInGatewayClient implements CredentialCheck, AutoCloseable {
+public final class SignedInGatewayClient implements CredentialCheck, UserNameLookup, AutoCloseable {
     /** An entry of a cache with its connection and access token, without the session token. */
     private static final int SESSION_BYTES = 4_096;
 
@@ -129,6 +130,12 @@ public final class SignedInGatewayClient implements CredentialCheck, AutoCloseab
                 return new Profile(credentials.accessKeyId(), "", AppAdminRole.NONE);
             }
         });
+    }
+
+    @Override
+    public String qualifiedName(ConsoleSession session) {
+        Profile profile = profile(session);
+        return profile.tenant() + "/" + profile.name();
     }
 
     /** Returns what the person may do on the administration pages. */

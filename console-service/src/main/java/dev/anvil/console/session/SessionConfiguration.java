@@ -40,9 +40,10 @@ class SessionConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    static FilterRegistrationBean<SessionFilter> sessionFilter(SessionCookies cookies, ConsoleMemoryLimits memory) {
+    static FilterRegistrationBean<SessionFilter> sessionFilter(
+            SessionCookies cookies, UserNameLookup users, ConsoleMemoryLimits memory) {
         FilterRegistrationBean<SessionFilter> filter =
-                new FilterRegistrationBean<>(new SessionFilter(cookies, memory.forms()));
+                new FilterRegistrationBean<>(new SessionFilter(cookies, users, memory.forms()));
         filter.setOrder(Ordered.HIGHEST_PRECEDENCE + 10);
         return filter;
     }

@@ -32,11 +32,13 @@ final class SessionFilter extends OncePerRequestFilter {
     private static final Pattern UPLOAD_PATH = Pattern.compile("/buckets/[^/]+/uploads/(whole|[^/]+/[0-9]+)");
 
     private final SessionCookies cookies;
+    private final UserNameLookup users;
     private final RequestMemoryLimiter memory;
 
     /** @param memory the memory for large forms */
-    SessionFilter(SessionCookies cookies, RequestMemoryLimiter memory) {
+    SessionFilter(SessionCookies cookies, UserNameLookup users, RequestMemoryLimiter memory) {
         this.cookies = cookies;
+        this.users = users;
         this.memory = memory;
     }
 
@@ -54,7 +56,10 @@ final class SessionFilter extends OncePerRequestFilter {
             return;
         }
         Optional<ConsoleSession> session = cookies.find(request, response);
-        session.ifPresent(found -> found.addTo(request));
+        session.ifPresent(found -> {
+            found.addTo(request);
+            RequestMemoryLimiter.setUser(request, () -> users.qualifiedName(found));
+        });
         if (session.isPresent() || isPublic) {
             long bytes = isUpload ? 0 : request.getContentLengthLong();
             if (bytes > MAX_PUBLIC_BODY_BYTES && !memory.tryReserve(request, bytes * MEMORY_PER_BODY_BYTE)) {

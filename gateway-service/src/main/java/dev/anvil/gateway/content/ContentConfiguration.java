@@ -31,13 +31,15 @@ import org.springframework.context.annotation.Configuration;
 class ContentConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(ContentConfiguration.class);
 
-    /** A part of the memory for requests, which use these buffers. */
     private static final int MAX_KEPT_BUFFERS_PERCENT = 20;
 
     @Bean
     BufferPool bufferPool(ContentSettings settings, MemoryBudget memory) {
-        return new BufferPool(
-                Math.min(settings.keptBuffers().toBytes(), memory.share(MemoryArea.HEAP, MAX_KEPT_BUFFERS_PERCENT)));
+        long maxBytes =
+                Math.min(settings.keptBuffers().toBytes(), memory.share(MemoryArea.HEAP, MAX_KEPT_BUFFERS_PERCENT));
+        BufferPool pool = new BufferPool(maxBytes);
+        var _ = memory.openBorrowing("idle-shard-buffers", maxBytes, pool::keptBytes, pool::limitTo);
+        return pool;
     }
 
     @Bean(destroyMethod = "close")

@@ -8,6 +8,7 @@ import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.BodyBufferPool;
 import dev.anvil.gateway.region.ForwardedRequestLimit;
 import dev.anvil.model.RegionName;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.memory.MemoryArea;
@@ -34,11 +35,9 @@ import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(HttpSettings.class)
-@Import(BodyBufferPool.class)
 class HttpConfiguration {
     private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(10);
 
@@ -56,6 +55,19 @@ class HttpConfiguration {
     ConcurrencyLimits concurrencyLimits(HttpSettings settings, SslBundles bundles, MemoryBudget memory) {
         return ConcurrencyLimits.of(
                 memory, TomcatCustomizer.ports(bundles), settings.maxRequests(), settings.maxConnections());
+    }
+
+    @Bean
+    BodyBufferPool bodyBufferPool(MemoryBudget memory) {
+        BodyBufferPool pool = new BodyBufferPool();
+        var _ = memory.openBorrowing(
+                "idle-body-buffers", BodyBufferPool.MAX_KEPT_BYTES, pool::keptBytes, pool::limitTo);
+        return pool;
+    }
+
+    @Bean
+    BackgroundTask idleBufferLimit(MemoryBudget memory) {
+        return BackgroundTask.every(Duration.ofSeconds(1), "idle-buffers", memory::limitBorrowers);
     }
 
     @Bean

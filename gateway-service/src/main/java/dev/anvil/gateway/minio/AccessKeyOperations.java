@@ -65,8 +65,9 @@ final class AccessKeyOperations {
         Map<String, String> parameters =
                 owner(call, Optional.ofNullable(key.targetUser()).orElse(""));
         if (key.accessKey() != null && !key.accessKey().isEmpty()) {
-            if (!call.list("ListAccountAccessKeys", "AccessKeys", Map.of("AccessKeyId", key.accessKey()))
-                    .isEmpty()) {
+            if (call.list("ListAccountAccessKeys", "AccessKeys", Map.of("AccessKeyId", key.accessKey()))
+                    .findAny()
+                    .isPresent()) {
                 throw new MinioAdminException(
                         400, "XMinioIAMServiceAccountNotAllowed", "The access key " + key.accessKey() + " exists.");
             }
@@ -182,7 +183,7 @@ final class AccessKeyOperations {
 
     private static XmlElement find(MinioAdminCallContext call) {
         String id = call.required("accessKey");
-        return call.list("ListAccountAccessKeys", "AccessKeys", Map.of("AccessKeyId", id)).stream()
+        return call.list("ListAccountAccessKeys", "AccessKeys", Map.of("AccessKeyId", id))
                 .filter(key -> isServiceAccount(call, key))
                 .findFirst()
                 .orElseThrow(() -> MinioAdminException.noSuchAccessKey(id));
@@ -205,13 +206,13 @@ final class AccessKeyOperations {
             call.list("ListUsers", "Users", Map.of())
                     .forEach(user -> users.put(text(user, "UserName"), new UserKeys(new ArrayList<>())));
             if (withKeys) {
-                for (XmlElement key : call.list("ListAccountAccessKeys", "AccessKeys", Map.of())) {
+                call.list("ListAccountAccessKeys", "AccessKeys", Map.of()).forEach(key -> {
                     if (isServiceAccount(call, key)) {
                         users.computeIfAbsent(text(key, "UserName"), _ -> new UserKeys(new ArrayList<>()))
                                 .serviceAccounts()
                                 .add(summary(key));
                     }
-                }
+                });
             }
             return users;
         }
@@ -224,7 +225,7 @@ final class AccessKeyOperations {
 
     private static List<KeySummary> keys(MinioAdminCallContext call, String user) {
         String name = isCaller(call, user) ? call.caller().name() : user;
-        return call.list("ListAccountAccessKeys", "AccessKeys", Map.of("UserName", name)).stream()
+        return call.list("ListAccountAccessKeys", "AccessKeys", Map.of("UserName", name))
                 .filter(key -> isServiceAccount(call, key))
                 .map(AccessKeyOperations::summary)
                 .toList();

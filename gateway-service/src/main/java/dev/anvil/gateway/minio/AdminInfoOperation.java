@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 /** The answer to {@code mc admin info}: the storage nodes with their drives, and what the caller's account stores. */
 @Component
 final class AdminInfoOperation {
-    private static final int BUCKETS_PER_PAGE = 10_000;
+    private static final int BUCKETS_PER_PAGE = 1_000;
 
     record Count(long count) {}
 

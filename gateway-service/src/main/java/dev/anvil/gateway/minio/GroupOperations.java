@@ -58,13 +58,13 @@ final class GroupOperations {
     }
 
     static List<String> members(MinioAdminCallContext call, String group) {
-        return call.list("GetGroup", "Users", Map.of("GroupName", group)).stream()
+        return call.list("GetGroup", "Users", Map.of("GroupName", group))
                 .map(user -> text(user, "UserName"))
                 .toList();
     }
 
     static List<String> list(MinioAdminCallContext call) {
-        return call.list("ListGroups", "Groups", Map.of()).stream()
+        return call.list("ListGroups", "Groups", Map.of())
                 .map(group -> text(group, "GroupName"))
                 .toList();
     }

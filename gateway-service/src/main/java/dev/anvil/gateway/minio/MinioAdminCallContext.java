@@ -9,7 +9,6 @@ import dev.anvil.s3.xml.XmlReader;
 import dev.anvil.s3.xml.XmlWriter;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadFeature;
@@ -168,19 +168,20 @@ final class MinioAdminCallContext {
         }
     }
 
-    /** Returns the items of a list from all its pages. */
-    List<XmlElement> list(String action, String list, Map<String, String> parameters) {
-        List<XmlElement> items = new ArrayList<>();
-        Map<String, String> page = new HashMap<>(parameters);
-        page.put("MaxItems", PAGE);
-        Optional<String> marker;
-        do {
-            XmlElement result = execute(action, page);
-            result.child(list).ifPresent(element -> items.addAll(element.children("member")));
-            marker = result.text("Marker");
-            marker.ifPresent(next -> page.put("Marker", next));
-        } while (marker.isPresent());
-        return items;
+    /** Returns the items of a list. The first page is read at once, and each further one when it is needed. */
+    Stream<XmlElement> list(String action, String list, Map<String, String> parameters) {
+        Map<String, String> first = new HashMap<>(parameters);
+        first.put("MaxItems", PAGE);
+        return Stream.iterate(
+                        Optional.of(execute(action, first)),
+                        Optional::isPresent,
+                        page -> page.flatMap(result -> result.text("Marker")).map(marker -> {
+                            Map<String, String> next = new HashMap<>(first);
+                            next.put("Marker", marker);
+                            return execute(action, next);
+                        }))
+                .flatMap(page -> page.flatMap(result -> result.child(list)).stream())
+                .flatMap(element -> element.children("member").stream());
     }
 
     static String text(XmlElement element, String child) {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -84,11 +85,11 @@ final class PolicyOperations {
     }
 
     private static void deleteFormerVersions(MinioAdminCallContext call, String arn) {
-        for (XmlElement version : call.list("ListPolicyVersions", "Versions", Map.of("PolicyArn", arn))) {
+        call.list("ListPolicyVersions", "Versions", Map.of("PolicyArn", arn)).forEach(version -> {
             if (!text(version, "IsDefaultVersion").equals("true")) {
                 call.execute("DeletePolicyVersion", Map.of("PolicyArn", arn, "VersionId", text(version, "VersionId")));
             }
-        }
+        });
     }
 
     static Object info(MinioAdminCallContext call) {
@@ -142,7 +143,7 @@ final class PolicyOperations {
 
     /** Returns the names of the policies that are attached to a user or group. */
     static List<String> attached(MinioAdminCallContext call, String kind, String name) {
-        return call.list("ListAttached" + kind + "Policies", "AttachedPolicies", Map.of(kind + "Name", name)).stream()
+        return call.list("ListAttached" + kind + "Policies", "AttachedPolicies", Map.of(kind + "Name", name))
                 .map(policy -> text(policy, "PolicyName"))
                 .toList();
     }
@@ -226,7 +227,7 @@ final class PolicyOperations {
         return new UserMapping(
                 user,
                 attached(call, "User", user),
-                call.list("ListGroupsForUser", "Groups", Map.of("UserName", user)).stream()
+                call.list("ListGroupsForUser", "Groups", Map.of("UserName", user))
                         .map(group -> groupMapping(call, text(group, "GroupName")))
                         .toList());
     }
@@ -238,17 +239,17 @@ final class PolicyOperations {
     /** Returns all policies that are attached to users or groups. */
     static List<PolicyMapping> mappings(MinioAdminCallContext call) {
         List<PolicyMapping> mappings = new ArrayList<>();
-        for (XmlElement policy : call.list("ListPolicies", "Policies", Map.of("OnlyAttached", "true"))) {
+        call.list("ListPolicies", "Policies", Map.of("OnlyAttached", "true")).forEach(policy -> {
             Map<String, String> arn = Map.of("PolicyArn", text(policy, "Arn"));
             mappings.add(new PolicyMapping(
                     text(policy, "PolicyName"),
                     names(call.list("ListEntitiesForPolicy", "PolicyUsers", arn), "UserName"),
                     names(call.list("ListEntitiesForPolicy", "PolicyGroups", arn), "GroupName")));
-        }
+        });
         return mappings;
     }
 
-    private static List<String> names(List<XmlElement> entities, String element) {
-        return entities.stream().map(entity -> text(entity, element)).toList();
+    private static List<String> names(Stream<XmlElement> entities, String element) {
+        return entities.map(entity -> text(entity, element)).toList();
     }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Users. The name of a user of MinIO is also its access key id. */
@@ -95,24 +96,24 @@ final class UserOperations {
         return new UserInfo(
                 String.join(",", PolicyOperations.attached(call, "User", name)),
                 status(call.list("ListAccountAccessKeys", "AccessKeys", user)),
-                call.list("ListGroupsForUser", "Groups", user).stream()
+                call.list("ListGroupsForUser", "Groups", user)
                         .map(group -> text(group, "GroupName"))
                         .toList());
     }
 
     /** A user has no status in IAM, only its access keys have. */
-    private static String status(List<XmlElement> keys) {
-        return keys.stream().anyMatch(key -> text(key, "Status").equals("Active")) ? ENABLED : "disabled";
+    private static String status(Stream<XmlElement> keys) {
+        return keys.anyMatch(key -> text(key, "Status").equals("Active")) ? ENABLED : "disabled";
     }
 
     /** The number of requests to the catalogue depends on the number of policies and groups, not of users. */
     static Map<String, UserInfo> list(MinioAdminCallContext call) {
         Set<String> enabled = new HashSet<>();
-        for (XmlElement key : call.list("ListAccountAccessKeys", "AccessKeys", Map.of())) {
+        call.list("ListAccountAccessKeys", "AccessKeys", Map.of()).forEach(key -> {
             if (text(key, "Status").equals("Active")) {
                 enabled.add(text(key, "UserName"));
             }
-        }
+        });
         Map<String, List<String>> policiesOfUsers = new HashMap<>();
         for (PolicyOperations.PolicyMapping mapping : PolicyOperations.mappings(call)) {
             mapping.users()
@@ -128,7 +129,7 @@ final class UserOperations {
                             .add(group));
         }
         Map<String, UserInfo> users = new TreeMap<>();
-        for (XmlElement user : call.list("ListUsers", "Users", Map.of())) {
+        call.list("ListUsers", "Users", Map.of()).forEach(user -> {
             String name = text(user, "UserName");
             users.put(
                     name,
@@ -136,7 +137,7 @@ final class UserOperations {
                             String.join(",", policiesOfUsers.getOrDefault(name, List.of())),
                             enabled.contains(name) ? ENABLED : "disabled",
                             groupsOfUsers.getOrDefault(name, List.of())));
-        }
+        });
         return users;
     }
 }

@@ -21,6 +21,7 @@ import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import io.grpc.ManagedChannel;
@@ -83,8 +84,10 @@ class WorkerPeerConfiguration {
 
     @Bean
     BufferPool bufferPool(MemoryBudget memory) {
-        return new BufferPool(
-                memory.openShare("repair-buffers", MemoryArea.HEAP, 3).maxBytes());
+        MemoryAccount account = memory.openShare("repair-buffers", MemoryArea.HEAP, 3);
+        BufferPool pool = new BufferPool(account.maxBytes());
+        account.countOutside(pool::keptBytes);
+        return pool;
     }
 
     @Bean

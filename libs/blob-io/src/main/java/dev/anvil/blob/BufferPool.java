@@ -18,7 +18,7 @@ public final class BufferPool {
     private static final int MIN_SIZE = 4 * 1024;
     private static final int SIZE_STEP = 64 * 1024;
 
-    private final long maxKeptBytes;
+    private volatile long maxKeptBytes;
     private final AtomicLong keptBytes = new AtomicLong();
     private final AtomicLong clock = new AtomicLong();
     private final Map<Integer, SizeClass> sizeClasses = new ConcurrentHashMap<>();
@@ -63,7 +63,18 @@ public final class BufferPool {
         }
     }
 
-    long keptBytes() {
+    /** Changes how many bytes the pool keeps, and drops the arrays beyond it. */
+    public void limitTo(long bytes) {
+        maxKeptBytes = bytes;
+        for (SizeClass sizeClass : sizeClasses.values()) {
+            boolean dropped = true;
+            while (dropped && keptBytes.get() > bytes) {
+                dropped = drop(sizeClass);
+            }
+        }
+    }
+
+    public long keptBytes() {
         return keptBytes.get();
     }
 

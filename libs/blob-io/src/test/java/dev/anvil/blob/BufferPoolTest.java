@@ -31,6 +31,18 @@ class BufferPoolTest {
     }
 
     @Test
+    void aLowerLimitDropsArrays() {
+        BufferPool pool = new BufferPool(4 * UNIT);
+        List.of(new byte[UNIT], new byte[UNIT], new byte[2 * UNIT]).forEach(pool::release);
+        pool.limitTo(0);
+        pool.release(new byte[UNIT]);
+        assertThat(pool.keptBytes()).isZero();
+        pool.limitTo(UNIT);
+        pool.release(new byte[UNIT]);
+        assertThat(pool.keptBytes()).isEqualTo(UNIT);
+    }
+
+    @Test
     void readsReplaceUnusedBuffersOfWrites() {
         BufferPool pool = new BufferPool(4 * STRIPE);
         List<byte[]> stripes = taken(pool, 4, STRIPE);

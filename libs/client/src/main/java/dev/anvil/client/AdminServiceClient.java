@@ -38,7 +38,6 @@ import dev.anvil.metadata.v1.ListAllBucketsRequest;
 import dev.anvil.metadata.v1.ListAppsRequest;
 import dev.anvil.metadata.v1.ListAppsResponse;
 import dev.anvil.metadata.v1.ListAuditRequest;
-import dev.anvil.metadata.v1.ListAuditResponse;
 import dev.anvil.metadata.v1.ListBucketsResponse;
 import dev.anvil.metadata.v1.ListKeysRequest;
 import dev.anvil.metadata.v1.ListRegionsRequest;
@@ -79,6 +78,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Calls for administrators. */
@@ -448,6 +448,19 @@ public final class AdminServiceClient {
         return buckets;
     }
 
+    /** Returns the names of the first buckets of a tenant. */
+    public List<String> bucketNames(String tenant, int limit) {
+        return withDeadline()
+                .listBuckets(ListAllBucketsRequest.newBuilder()
+                        .setTenant(tenant)
+                        .setLimit(limit)
+                        .build())
+                .getBucketsList()
+                .stream()
+                .map(bucket -> bucket.getName())
+                .toList();
+    }
+
     public BucketDetail bucket(String name) {
         return BucketDetail.of(withDeadline()
                 .getBucket(LookUpBucketRequest.newBuilder().setName(name).build()));
@@ -521,19 +534,20 @@ public final class AdminServiceClient {
         return SweepState.of(withDeadline().resumeSweep(ResumeSweepRequest.getDefaultInstance()));
     }
 
-    /** Returns the newest entries. */
-    public List<AuditEntryInfo> audit(int limit) {
-        List<AuditEntryInfo> entries = new ArrayList<>();
-        ListAuditResponse page;
-        do {
-            page = withDeadline()
-                    .listAudit(ListAuditRequest.newBuilder()
-                            .setBefore(entries.isEmpty() ? 0 : entries.getLast().id())
-                            .setLimit(Math.min(PAGE_SIZE, limit - entries.size()))
-                            .build());
-            page.getEntriesList().stream().map(AuditEntryInfo::of).forEach(entries::add);
-        } while (page.getMore() && page.getEntriesCount() > 0 && entries.size() < limit);
-        return entries;
+    /** Returns the newest entries. Further pages are requested while the stream is read. */
+    public Stream<AuditEntryInfo> audit(int limit) {
+        ListAuditRequest.Builder request = ListAuditRequest.newBuilder().setLimit(Math.min(PAGE_SIZE, limit));
+        return LazyPages.of(
+                        withDeadline().listAudit(request.build()),
+                        page -> page.getMore() && page.getEntriesCount() > 0,
+                        page -> withDeadline()
+                                .listAudit(request.setBefore(AuditEntryInfo.of(
+                                                        page.getEntriesList().getLast())
+                                                .id())
+                                        .build()))
+                .flatMap(page -> page.getEntriesList().stream())
+                .limit(limit)
+                .map(AuditEntryInfo::of);
     }
 
     public List<AppInfo> apps(String tenant) {

@@ -7,12 +7,11 @@ import dev.anvil.api.v1.DescribeBucketRequest;
 import dev.anvil.api.v1.DescribeBucketResponse;
 import dev.anvil.api.v1.ListAllowedFoldersRequest;
 import dev.anvil.api.v1.ListBucketsRequest;
-import dev.anvil.api.v1.ListBucketsResponse;
 import dev.anvil.api.v1.SetPublicAccessRequest;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Calls for buckets. */
 public final class BucketServiceClient {
@@ -80,22 +79,26 @@ public final class BucketServiceClient {
     }
 
     public List<BucketEntry> list(String prefix) {
-        List<BucketEntry> buckets = new ArrayList<>();
-        String token = "";
-        do {
-            ListBucketsResponse page = withDeadline()
-                    .listBuckets(ListBucketsRequest.newBuilder()
-                            .setPrefix(prefix)
-                            .setPageSize(PAGE_SIZE)
-                            .setPageToken(token)
-                            .build());
-            page.getBucketsList().stream()
-                    .map(bucket -> new BucketEntry(
-                            bucket.getName(), bucket.getRegion(), ObjectEntry.instant(bucket.getCreated())))
-                    .forEach(buckets::add);
-            token = page.getNextPageToken();
-        } while (!token.isEmpty());
-        return buckets;
+        return stream(prefix, PAGE_SIZE).toList();
+    }
+
+    /** Returns the names of the first buckets that the caller may list. */
+    public List<String> names(int limit) {
+        return stream("", limit).limit(limit).map(BucketEntry::name).toList();
+    }
+
+    private Stream<BucketEntry> stream(String prefix, int pageSize) {
+        ListBucketsRequest.Builder request =
+                ListBucketsRequest.newBuilder().setPrefix(prefix).setPageSize(pageSize);
+        return LazyPages.of(
+                        withDeadline().listBuckets(request.build()),
+                        page -> !page.getNextPageToken().isEmpty(),
+                        page -> withDeadline()
+                                .listBuckets(request.setPageToken(page.getNextPageToken())
+                                        .build()))
+                .flatMap(page -> page.getBucketsList().stream())
+                .map(bucket -> new BucketEntry(
+                        bucket.getName(), bucket.getRegion(), ObjectEntry.instant(bucket.getCreated())));
     }
 
     private BucketServiceBlockingStub withDeadline() {

@@ -5,6 +5,7 @@ import dev.anvil.metadata.identity.ClientSecret;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppPolicy;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,12 +25,26 @@ public record NewApp(
         Optional<ClientSecret> secret,
         @Nullable Instant expires,
         boolean root) {
-    static final int MAX_POLICIES = 500;
+    private static final int MAX_POLICIES = 500;
+
+    /** Each request of an app needs all of its policies, and so does each page that lists the app. */
+    private static final int MAX_RESOURCE_BYTES = 64 << 10;
+
+    static final String POLICY_LIMITS = "an app has at most " + MAX_POLICIES
+            + " policies, whose resources have at most " + MAX_RESOURCE_BYTES + " bytes together";
 
     public NewApp {
         policies = policies.stream().distinct().toList();
-        if (policies.size() > MAX_POLICIES) {
-            throw new IllegalArgumentException("an app has at most " + MAX_POLICIES + " policies");
+        if (!isWithinLimits(policies)) {
+            throw new IllegalArgumentException(POLICY_LIMITS);
         }
+    }
+
+    static boolean isWithinLimits(List<AppPolicy> policies) {
+        return policies.size() <= MAX_POLICIES
+                && policies.stream()
+                                .mapToInt(policy -> policy.resource().getBytes(StandardCharsets.UTF_8).length)
+                                .sum()
+                        <= MAX_RESOURCE_BYTES;
     }
 }

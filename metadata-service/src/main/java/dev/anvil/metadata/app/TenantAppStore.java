@@ -4,6 +4,7 @@ import dev.anvil.metadata.Page;
 import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.database.PageReader;
 import dev.anvil.metadata.identity.AccessKeyStore;
 import dev.anvil.metadata.identity.AuthorizationLookup;
 import dev.anvil.metadata.identity.ClientId;
@@ -29,6 +30,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.DuplicateKeyException;
@@ -180,17 +182,20 @@ public final class TenantAppStore {
     }
 
     public Page<App> list(TenantName tenant, String after, int limit) {
-        List<App> apps = jdbc.sql(AppRowMapper.SELECT
-                        + " and tenant.name = :tenant and app.name > :after order by app.name limit :limit")
-                .param("tenant", tenant.value())
-                .param("after", after)
-                .param("limit", limit + 1)
-                .query(AppRowMapper::app)
-                .list();
-        if (apps.isEmpty()) {
+        Page<App> page = new PageReader(transactions)
+                .read(
+                        jdbc.sql(
+                                        AppRowMapper.SELECT
+                                                + " and tenant.name = :tenant and app.name > :after order by app.name limit :limit")
+                                .param("tenant", tenant.value())
+                                .param("after", after)
+                                .param("limit", limit + 1),
+                        limit,
+                        AppRowMapper::app);
+        if (page.items().isEmpty()) {
             tenants.get(tenant);
         }
-        return Page.of(apps, limit, app -> app);
+        return page;
     }
 
     /** Deletes the user with all its access keys and policies. */
@@ -212,11 +217,11 @@ public final class TenantAppStore {
     public App grant(TenantName tenant, AppName name, AppPolicy policy) {
         return transactions.execute(_ -> {
             App app = getForUpdate(tenant, name);
-            if (app.policies().size() >= NewApp.MAX_POLICIES && !app.policies().contains(policy)) {
-                throw RefusalReason.LIMIT_EXCEEDED.failure("app '" + name + "' has " + NewApp.MAX_POLICIES
-                        + " policies, which is the maximum; use wildcards");
-            }
             if (!app.policies().contains(policy)) {
+                if (!NewApp.isWithinLimits(Stream.concat(app.policies().stream(), Stream.of(policy))
+                        .toList())) {
+                    throw RefusalReason.LIMIT_EXCEEDED.failure(NewApp.POLICY_LIMITS + "; use wildcards");
+                }
                 insertPolicy(app.id().value(), policy);
             }
             changes.identityChanged(app.id().value());

@@ -3,15 +3,16 @@ package dev.anvil.metadata.audit;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.database.PageReader;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -62,7 +63,7 @@ public final class AuditLog {
         }
         complete(
                 entryId,
-                jdbc.sql("update audit set detail = ? where audit_id = ?").params(detail, entryId));
+                jdbc.sql("update audit set detail = ? where audit_id = ?").params(truncate(detail), entryId));
         return result;
     }
 
@@ -94,13 +95,13 @@ public final class AuditLog {
 
     /** Returns entries, newest first: those before an id, or the newest if the id is 0. */
     public Page<AuditEntry> list(long before, int limit) {
-        List<AuditEntry> entries = jdbc.sql("""
+        return new PageReader(transactions)
+                .read(
+                        jdbc.sql("""
                         select audit_id as id, at, actor, action, subject, detail from audit
-                        where audit_id < ? order by audit_id desc limit ?""")
-                .params(before <= 0 ? Long.MAX_VALUE : before, limit + 1)
-                .query(AuditEntry.class)
-                .list();
-        return Page.of(entries, limit, entry -> entry);
+                        where audit_id < ? order by audit_id desc limit ?""").params(before <= 0 ? Long.MAX_VALUE : before, limit + 1),
+                        limit,
+                        new SimplePropertyRowMapper<>(AuditEntry.class));
     }
 
     private static String truncate(String detail) {

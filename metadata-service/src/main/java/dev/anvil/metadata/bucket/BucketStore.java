@@ -36,7 +36,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 @GlobalComponent
 public final class BucketStore {
-    public static final int MAX_PAGE = 10_000;
+    public static final int MAX_PAGE = 1_000;
     static final int MAX_BUCKETS_PER_TENANT = 10_000;
     private static final int MAX_DELETED = 1_000;
 

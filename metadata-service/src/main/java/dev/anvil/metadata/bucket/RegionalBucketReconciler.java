@@ -2,12 +2,14 @@ package dev.anvil.metadata.bucket;
 
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseWritabilityCheck;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.database.PageReader;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.RegionName;
@@ -48,7 +50,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
     private static final Logger LOG = LoggerFactory.getLogger(RegionalBucketReconciler.class);
 
-    /** A page has the notification settings of its buckets, which can be long, and repairs hold a lock for each. */
+    /** Repairs hold a lock for each bucket of a page. */
     private static final int PAGE_SIZE = 100;
 
     /** How long a server takes to restart while the other one is available again. */
@@ -153,20 +155,22 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
     private void compareAll(RegionalDatabase regional) {
         List<String> repaired = new ArrayList<>();
         UUID last = START;
-        List<GlobalBucket> page;
+        Page<GlobalBucket> page;
         do {
-            page = global.sql(GLOBAL + "where b.region = ? and b.bucket_id > ? order by b.bucket_id limit ?")
-                    .params(region.value(), last, PAGE_SIZE)
-                    .query(RegionalBucketReconciler::globalBucket)
-                    .list();
-            List<GlobalBucket> different = different(page, regional);
+            page = new PageReader(globalTransactions)
+                    .read(
+                            global.sql(GLOBAL + "where b.region = ? and b.bucket_id > ? order by b.bucket_id limit ?")
+                                    .params(region.value(), last, PAGE_SIZE + 1),
+                            PAGE_SIZE,
+                            RegionalBucketReconciler::globalBucket);
+            List<GlobalBucket> different = different(page.items(), regional);
             if (!different.isEmpty()) {
                 repaired.addAll(repair(different, regional));
             }
-            if (!page.isEmpty()) {
-                last = page.getLast().id();
+            if (page.more()) {
+                last = page.items().getLast().id();
             }
-        } while (page.size() == PAGE_SIZE);
+        } while (page.more());
         if (!repaired.isEmpty()) {
             LOG.warn(
                     "Buckets differed between the global and the regional database and were corrected: {}, such as {}",

@@ -8,9 +8,9 @@ import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.metadata.identity.IdentityRows;
 import dev.anvil.model.IamErrorCode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -18,9 +18,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @GlobalComponent
 final class AccountActions implements IamActionFamily {
     private static final Pattern ALIAS = Pattern.compile("[a-z0-9]([a-z0-9]|-(?!-)){1,61}[a-z0-9]");
-
-    /** Each item takes several queries, so a page has few of them. */
-    private static final int MAX_DETAILS = 100;
 
     private final IdentityActionSupport identities;
     private final IdentityRows rows;
@@ -66,10 +63,7 @@ final class AccountActions implements IamActionFamily {
             write(map, "Groups", identities.count(call, IdentityKind.GROUP));
             write(map, "Roles", identities.count(call, IdentityKind.ROLE));
             write(map, "Policies", managedPolicyRows.countByTenantId(call.tenant()));
-            write(
-                    map,
-                    "Providers",
-                    providers.findByTenantIdOrderByArn(call.tenant()).size());
+            write(map, "Providers", providers.arns(call.tenant()).size());
             write(map, "AccountAccessKeysPresent", rootKeys(call) > 0 ? 1 : 0);
             write(map, "AccountMFAEnabled", 0);
             for (IamQuota quota : IamQuota.values()) {
@@ -92,38 +86,44 @@ final class AccountActions implements IamActionFamily {
 
     /** Returns users, groups, roles and managed policies in this order. */
     private void details(IamCall call, IamXmlWriter result) {
-        IamPageRequest page = call.page();
-        MultiListPage multiListPage = new MultiListPage(page, Math.min(page.limit(), MAX_DETAILS));
+        MultiListPage page = new MultiListPage(call.page().ofLargeRows());
         List<String> filter = call.members("Filter");
         for (IdentityKind kind : IdentityKind.values()) {
             String title = kind.title();
-            List<Identity> found = isWanted(filter, title)
-                    ? multiListPage.next(
+            result.element(title + "DetailList", list -> {
+                if (isWanted(filter, title)) {
+                    page.write(
                             title,
                             Identity::name,
-                            (after, limit) -> rows.list(call.tenant(), kind, Identity.DEFAULT_PATH, after, limit))
-                    : List.of();
-            result.list(title + "DetailList", found, (item, identity) -> writeDetails(call, item, identity));
+                            (after, limit) -> rows.list(call.tenant(), kind, Identity.DEFAULT_PATH, after, limit),
+                            found -> list.membersUntilFull(
+                                    found, (item, identity) -> writeDetails(call, item, identity)));
+                }
+            });
         }
-        List<ManagedPolicy> found = new ArrayList<>();
-        if (isWanted(filter, "LocalManagedPolicy")) {
-            found.addAll(multiListPage.next(
-                    "LocalManagedPolicy",
-                    ManagedPolicy::name,
-                    (after, limit) ->
-                            managedPolicyRows.list(call.tenant(), Identity.DEFAULT_PATH, false, after, limit)));
-        }
-        if (isWanted(filter, "AWSManagedPolicy")) {
-            found.addAll(multiListPage.next(
-                    "AWSManagedPolicy",
-                    ManagedPolicy::name,
-                    (after, limit) -> managedPolicyActions
-                            .predefined(call, true, after)
-                            .limit(limit)
-                            .toList()));
-        }
-        result.list("Policies", found, (item, policy) -> managedPolicyActions.writeDetails(call, item, policy));
-        multiListPage.writeEnd(result);
+        result.element("Policies", list -> {
+            UnaryOperator<List<ManagedPolicy>> writer = found -> list.membersUntilFull(
+                    found, (item, policy) -> managedPolicyActions.writeDetails(call, item, policy));
+            if (isWanted(filter, "LocalManagedPolicy")) {
+                page.write(
+                        "LocalManagedPolicy",
+                        ManagedPolicy::name,
+                        (after, limit) ->
+                                managedPolicyRows.list(call.tenant(), Identity.DEFAULT_PATH, false, after, limit),
+                        writer);
+            }
+            if (isWanted(filter, "AWSManagedPolicy")) {
+                page.write(
+                        "AWSManagedPolicy",
+                        ManagedPolicy::name,
+                        (after, limit) -> managedPolicyActions
+                                .predefined(call, true, after)
+                                .limit(limit)
+                                .toList(),
+                        writer);
+            }
+        });
+        page.writeEnd(result);
     }
 
     private static boolean isWanted(List<String> filter, String list) {

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.iam;
 
+import dev.anvil.metadata.Page;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -38,6 +39,16 @@ final class IamXmlWriter {
     <T> IamXmlWriter list(String element, List<T> items, BiConsumer<IamXmlWriter, T> content) {
         return element(
                 element, list -> items.forEach(item -> list.element("member", member -> content.accept(member, item))));
+    }
+
+    /** Writes items of a list until the response has {@link Page#MAX_BYTES} characters, and returns them. */
+    <T> List<T> membersUntilFull(List<T> items, BiConsumer<IamXmlWriter, T> content) {
+        int written = 0;
+        while (written < items.size() && xml.length() < Page.MAX_BYTES) {
+            T item = items.get(written++);
+            element("member", member -> content.accept(member, item));
+        }
+        return items.subList(0, written);
     }
 
     IamXmlWriter texts(String element, List<String> items) {

@@ -100,7 +100,7 @@ final class IdentityActionSupport {
 
     /** Lists the identities of the account. */
     void list(IamCall call, IamXmlWriter result, IdentityKind kind, String element) {
-        IamPageRequest page = call.page();
+        IamPageRequest page = kind == IdentityKind.ROLE ? call.page().ofLargeRows() : call.page();
         write(
                 call,
                 result,

@@ -148,7 +148,7 @@ final class ManagedPolicyActions implements IamActionFamily {
     private void list(IamCall call, IamXmlWriter result) {
         String scope = call.optional("Scope").orElse("All");
         boolean onlyAttached = call.optional("OnlyAttached").orElse("").equals("true");
-        IamPageRequest page = call.page();
+        IamPageRequest page = call.page().ofLargeRows();
         List<ManagedPolicy> found = new ArrayList<>();
         if (!scope.equals("AWS")) {
             found.addAll(rows.list(call.tenant(), call.pathPrefix(), onlyAttached, page.after(), page.rows()));

@@ -150,7 +150,7 @@ final class MinioAdminActions implements IamActionFamily {
                 "AccessKeys",
                 jdbc.sql("""
                     select name, access_key_id as id, enabled, access_key.created, valid_until as expires, label,
-                        access_key.description, policy
+                        access_key.description, case when :key = '' then left(policy, 0) else policy end as policy
                     from access_key join identity on identity_id = user_id
                     where tenant_id = :tenant and access_key_id > :after
                         and (:user = '' or upper(name) = upper(:user)) and (:key = '' or access_key_id = :key)

@@ -3,6 +3,7 @@ package dev.anvil.metadata.iam;
 import dev.anvil.model.IamErrorCode;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * A page that continues over several lists. Its marker is the name of a list and of its last item on the page, such as
@@ -20,28 +21,28 @@ final class MultiListPage {
     private boolean started;
     private String marker = "";
 
-    MultiListPage(IamPageRequest page, int limit) {
+    MultiListPage(IamPageRequest page) {
         int colon = page.after().indexOf(':');
         this.firstList = page.after().substring(0, Math.max(0, colon));
         this.after = page.after().substring(colon + 1);
         this.started = page.after().isEmpty();
-        this.remaining = limit;
+        this.remaining = page.limit();
     }
 
-    /** Returns the items of the next list that belong to this page. */
-    <T> List<T> next(String list, Function<T, String> name, Source<T> source) {
+    /**
+     * Writes the items of the next list that belong to this page.
+     *
+     * @param writer returns the items that it has written, which are fewer if the response is full
+     */
+    <T> void write(String list, Function<T, String> name, Source<T> source, UnaryOperator<List<T>> writer) {
         boolean continued = !started && list.equals(firstList);
         started |= continued;
-        if (!started || !marker.isEmpty()) {
-            return List.of();
+        List<T> found = started && marker.isEmpty() ? source.items(continued ? after : "", remaining + 1) : List.of();
+        List<T> written = writer.apply(found.subList(0, Math.min(remaining, found.size())));
+        if (found.size() > written.size()) {
+            marker = list + ":" + (written.isEmpty() ? "" : name.apply(written.getLast()));
         }
-        List<T> found = source.items(continued ? after : "", remaining + 1);
-        List<T> shown = found.subList(0, Math.min(remaining, found.size()));
-        if (found.size() > remaining) {
-            marker = list + ":" + (shown.isEmpty() ? "" : name.apply(shown.getLast()));
-        }
-        remaining -= shown.size();
-        return shown;
+        remaining -= written.size();
     }
 
     void writeEnd(IamXmlWriter result) {

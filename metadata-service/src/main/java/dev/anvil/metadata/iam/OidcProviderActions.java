@@ -61,10 +61,10 @@ final class OidcProviderActions implements IamActionFamily {
         if (!URL.matcher(url).matches()) {
             throw new IamFailure(IamErrorCode.INVALID_INPUT, "Url is not the URL of an issuer: https://HOST/PATH");
         }
-        List<OidcProvider> existing = rows.findByTenantIdOrderByArn(call.tenant());
+        List<String> existing = rows.arns(call.tenant());
         IamQuota.PROVIDERS.require(existing.size() + 1, "OpenID Connect providers");
         String arn = "arn:aws:iam::" + call.accountId() + ":oidc-provider/" + url.substring(url.indexOf("://") + 3);
-        if (existing.stream().anyMatch(provider -> provider.arn().equals(arn))) {
+        if (existing.contains(arn)) {
             throw new IamFailure(IamErrorCode.ENTITY_ALREADY_EXISTS, "Provider with url " + url + " already exists.");
         }
         OidcProvider _ = aggregates.insert(new OidcProvider(
@@ -121,10 +121,7 @@ final class OidcProviderActions implements IamActionFamily {
     }
 
     private void list(IamCall call, IamXmlWriter result) {
-        result.list(
-                "OpenIDConnectProviderList",
-                rows.findByTenantIdOrderByArn(call.tenant()),
-                (item, provider) -> item.text("Arn", provider.arn()));
+        result.list("OpenIDConnectProviderList", rows.arns(call.tenant()), (item, arn) -> item.text("Arn", arn));
     }
 
     private void addClientId(IamCall call, IamXmlWriter result) {

@@ -13,6 +13,7 @@ import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.catalogue.multipart.PartCommit;
 import dev.anvil.catalogue.multipart.PartPage;
 import dev.anvil.catalogue.multipart.UploadRef;
+import dev.anvil.metadata.Page;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
 import dev.anvil.metadata.database.RegionalComponent;
@@ -132,14 +133,15 @@ public final class MultipartUploadStore {
     }
 
     public UploadPage list(UploadQuery query) {
-        return database.statement(jdbc -> jdbc.sql("select * from list_uploads(?, ?, ?, ?, ?, ?)")
+        return database.statement(jdbc -> jdbc.sql("select * from list_uploads(?, ?, ?, ?, ?, ?, ?)")
                 .params(
                         query.bucket().value(),
                         query.prefix(),
                         query.delimiter(),
                         query.keyMarker(),
                         query.uploadMarker(),
-                        query.limit())
+                        query.limit(),
+                        Page.MAX_BYTES)
                 .query(rows -> {
                     List<UploadEntry> entries = new ArrayList<>();
                     while (rows.next()) {

@@ -31,7 +31,6 @@ import java.util.function.Supplier;
 
 @GlobalComponent
 final class BucketCatalogueService extends UnaryGrpcService {
-    private static final int MAX_PAGE_OF_ALL_TENANTS = 1_000;
 
     private final BucketStore buckets;
     private final RegionName ownRegion;
@@ -108,7 +107,7 @@ final class BucketCatalogueService extends UnaryGrpcService {
                 PostgresTextValidator.of("the tenant", request.getTenant()),
                 PostgresTextValidator.of("the prefix", request.getPrefix()),
                 PostgresTextValidator.of("the marker", request.getAfter()),
-                ClampedPageSize.of(request.getLimit(), MAX_PAGE_OF_ALL_TENANTS));
+                ClampedPageSize.of(request.getLimit(), BucketStore.MAX_PAGE));
         ListBucketsResponse.Builder response = ListBucketsResponse.newBuilder().setMore(page.more());
         page.items().forEach(bucket -> response.addBuckets(BucketProtoConverter.message(bucket)));
         return response.build();

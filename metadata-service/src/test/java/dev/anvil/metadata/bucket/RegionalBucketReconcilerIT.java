@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.metadata.Page;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
@@ -134,6 +135,23 @@ class RegionalBucketReconcilerIT {
                         .query(String.class)
                         .list())
                 .containsExactly("bucket.recreate lost-branch");
+    }
+
+    @Test
+    void comparisonContinuesAfterPagesThatEndAtASize() throws SQLException {
+        for (int i = 0; i < 5; i++) {
+            Bucket bucket = create("talkative-" + i, Map.of());
+            buckets.putSetting(bucket.name(), "notification", NOTIFICATIONS + " ".repeat(Page.MAX_BYTES / 2));
+        }
+        REGIONAL_JDBC
+                .sql("update bucket set notifications = null where name like 'talkative-%'")
+                .update();
+        assertThat(compare(comparison(GLOBAL.dataSource()))).isTrue();
+        assertThat(REGIONAL_JDBC
+                        .sql("select count(notifications) from bucket where name like 'talkative-%'")
+                        .query(Long.class)
+                        .single())
+                .isEqualTo(5);
     }
 
     @Test

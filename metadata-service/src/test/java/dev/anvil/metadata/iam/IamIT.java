@@ -1,7 +1,9 @@
 package dev.anvil.metadata.iam;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.metadata.Page;
 import dev.anvil.metadata.rpc.RunningService;
 import dev.anvil.metadata.v1.AdminRole;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
@@ -15,22 +17,28 @@ import dev.anvil.metadata.v1.Credential;
 import dev.anvil.metadata.v1.IamRequest;
 import dev.anvil.metadata.v1.IamResponse;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
+import dev.anvil.metadata.v1.ListAppsRequest;
+import dev.anvil.metadata.v1.ListAppsResponse;
 import dev.anvil.metadata.v1.ListAuditRequest;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
 import dev.anvil.metadata.v1.LookUpRoleRequest;
+import dev.anvil.metadata.v1.Policy;
 import dev.anvil.metadata.v1.PolicyDocument;
 import dev.anvil.metadata.v1.PolicyReferencesRequest;
+import dev.anvil.metadata.v1.PolicyRequest;
 import dev.anvil.metadata.v1.PrincipalTag;
 import dev.anvil.metadata.v1.Role;
 import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.UpdateAppRequest;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class IamIT {
@@ -76,6 +84,73 @@ class IamIT {
                 .containsExactlyInAnyOrder("inline", "arn:aws:iam::aws:policy/readonly", arn);
         assertThat(credential.getPolicies().getBoundary()).isEqualTo(ALLOW);
         assertThat(credential.getTagsList()).extracting(PrincipalTag::getKey).containsExactly("team");
+    }
+
+    @Test
+    void pagesOfLargeRolesEndAtASize() {
+        List<String> names = IntStream.range(10, 50).mapToObj(i -> "role" + i).toList();
+        // Each of these characters has nine in the response.
+        names.forEach(name -> call("CreateRole", "RoleName", name, "AssumeRolePolicyDocument", "€".repeat(4_000)));
+        for (String action : List.of("ListRoles", "GetAccountAuthorizationDetails")) {
+            List<String> listed = new ArrayList<>();
+            String page = call(action);
+            while (true) {
+                assertThat(page.length()).isLessThan(Page.MAX_BYTES + 40_000);
+                Pattern.compile("<RoleName>(\\w+)<").matcher(page).results().forEach(name -> listed.add(name.group(1)));
+                if (page.contains("<IsTruncated>false<")) {
+                    break;
+                }
+                page = call(action, "Marker", textOf(page, "Marker"));
+            }
+            assertThat(listed).as(action).isEqualTo(names);
+        }
+    }
+
+    @Test
+    void pagesOfAppsWithLargePoliciesEndAtASize() {
+        List<String> names = IntStream.range(10, 30).mapToObj(i -> "app" + i).toList();
+        names.forEach(name -> apps.createApp(appWithLongPolicies(name, 64)));
+        ListAppsRequest.Builder request = ListAppsRequest.newBuilder().setTenant(account.getName());
+        List<String> listed = new ArrayList<>();
+        ListAppsResponse page;
+        do {
+            page = apps.listApps(request.build());
+            assertThat(page.getSerializedSize()).isLessThan(Page.MAX_BYTES + 70_000);
+            page.getAppsList().forEach(app -> listed.add(app.getName()));
+            request.setAfter(listed.getLast());
+        } while (page.getMore());
+        assertThat(listed).isEqualTo(names);
+    }
+
+    @Test
+    void policiesOfAnAppAreLimitedInBytes() {
+        assertThatThrownBy(() -> apps.createApp(appWithLongPolicies("large", 65)))
+                .hasMessageContaining("65536 bytes");
+        apps.createApp(appWithLongPolicies("full", 64));
+        PolicyRequest.Builder grant =
+                PolicyRequest.newBuilder().setTenant(account.getName()).setApp("full");
+        assertThat(apps.grantPolicy(grant.setPolicy(longPolicy(0)).build()).getPoliciesCount())
+                .isEqualTo(64);
+        assertThatThrownBy(
+                        () -> apps.grantPolicy(grant.setPolicy(longPolicy(64)).build()))
+                .hasMessageContaining("65536 bytes");
+    }
+
+    private CreateAppRequest appWithLongPolicies(String name, int policies) {
+        return CreateAppRequest.newBuilder()
+                .setTenant(account.getName())
+                .setName(name)
+                .addAllPolicies(
+                        IntStream.range(0, policies).mapToObj(IamIT::longPolicy).toList())
+                .build();
+    }
+
+    /** Its resource has 1 KiB. */
+    private static Policy longPolicy(int number) {
+        return Policy.newBuilder()
+                .setAction("object:read")
+                .setResource("files/%01018d".formatted(number))
+                .build();
     }
 
     @Test

@@ -20,7 +20,7 @@ class MultiListPageTest {
         List<String> all = new ArrayList<>();
         String marker = "";
         do {
-            MultiListPage page = new MultiListPage(new IamPageRequest(marker, limit), limit);
+            MultiListPage page = new MultiListPage(new IamPageRequest(marker, limit));
             List<String> items = read(page);
             assertThat(items).hasSizeBetween(1, limit);
             all.addAll(items);
@@ -34,7 +34,7 @@ class MultiListPageTest {
 
     @Test
     void refusesAMarkerOfAnUnknownList() {
-        MultiListPage page = new MultiListPage(new IamPageRequest("Other:x", 10), 10);
+        MultiListPage page = new MultiListPage(new IamPageRequest("Other:x", 10));
 
         assertThat(read(page)).isEmpty();
         assertThatThrownBy(() -> page.writeEnd(new IamXmlWriter())).isInstanceOf(IamFailure.class);
@@ -43,13 +43,17 @@ class MultiListPageTest {
     private static List<String> read(MultiListPage page) {
         List<String> items = new ArrayList<>();
         for (String list : List.of("User", "Group", "Role")) {
-            items.addAll(page.next(
+            page.write(
                     list,
                     name -> name,
                     (after, limit) -> LISTS.getOrDefault(list, List.of()).stream()
                             .filter(name -> name.compareTo(after) > 0)
                             .limit(limit)
-                            .toList()));
+                            .toList(),
+                    found -> {
+                        items.addAll(found);
+                        return found;
+                    });
         }
         return items;
     }

@@ -31,6 +31,7 @@ import dev.anvil.catalogue.multipart.PartCommit;
 import dev.anvil.catalogue.multipart.UploadCompletion;
 import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.Invariants;
+import dev.anvil.metadata.Page;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.BlobReferenceFinder;
 import dev.anvil.metadata.object.ObjectPartLister;
@@ -50,6 +51,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -101,6 +103,22 @@ class MultipartIT {
         assertThat(object.parts()).extracting(piece -> piece.offset()).containsExactly(0L, LARGE, 2 * LARGE + 1);
         assertThat(object.parts()).extracting(piece -> piece.number()).containsExactly(1, 3, 9);
         assertThat(CATALOGUE.usage.of(List.of(bucket))).isEqualTo(new BucketUsage(1, 1, 2 * LARGE + 7, 0, 0, 0));
+    }
+
+    @Test
+    void pagesOfUploadsWithLargeAttributesEndAtASize() {
+        BucketId other = CATALOGUE.bucket(Versioning.OFF);
+        ObjectAttributes large = ObjectAttributes.of(
+                Map.of(StoredHttpHeader.CONTENT_TYPE, "x".repeat(Page.MAX_BYTES / 16)), Map.of(), List.of());
+        List<String> keys = IntStream.range(10, 50).mapToObj(String::valueOf).toList();
+        keys.forEach(key ->
+                CATALOGUE.uploads.create(new NewUpload(other, new ObjectKey(key), large, null, false, null, null)));
+        assertThat(CATALOGUE
+                        .uploads
+                        .list(new UploadQuery(other, "", "", "", "", 1_000))
+                        .entries())
+                .hasSize(16);
+        assertThat(walk(other, "", 1_000)).isEqualTo(keys);
     }
 
     @Test

@@ -9,12 +9,6 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.meter.ConsoleMetrics;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpSettings;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -28,18 +22,14 @@ public final class RunningConsole implements AutoCloseable {
     private static final String BIND = "ANVIL_CONSOLE_BIND";
     private static final String PORT = "ANVIL_CONSOLE_PORT";
 
-    /** The console refuses it without a session, before any page is loaded. */
-    private static final byte[] PROBE = "HEAD / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-
     private static final String SESSION_KEY = "ANVIL_CONSOLE_SESSION_KEY";
 
     private final RunningService service;
     private final LongAdder requests;
-    private final HostPort address;
-    private long requestsAtLastCheck;
+    private final ConsoleLivenessCheck liveness;
 
     private RunningConsole(RunningService service, LongAdder requests, HostPort address) {
-        this.address = address;
+        this.liveness = new ConsoleLivenessCheck(address, requests::sum);
         this.service = service;
         this.requests = requests;
     }
@@ -85,25 +75,9 @@ public final class RunningConsole implements AutoCloseable {
                 new HostPort(variables.getOrDefault(BIND, ""), Integer.parseInt(variables.getOrDefault(PORT, ""))));
     }
 
-    /** Returns whether the console has completed a request since the last call, or else answers one in time. */
+    /** See {@link ConsoleLivenessCheck#isAnswering}. */
     public boolean isAnswering(Duration timeout) {
-        long before = requestsAtLastCheck;
-        requestsAtLastCheck = requests.sum();
-        if (requestsAtLastCheck > before) {
-            return true;
-        }
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address.host(), address.port()), (int) timeout.toMillis());
-            socket.setSoTimeout((int) timeout.toMillis());
-            socket.getOutputStream().write(PROBE);
-            // A connection that is closed in favour of another one is an answer too.
-            int _ = socket.getInputStream().read();
-            return true;
-        } catch (SocketTimeoutException | ConnectException _) {
-            return false;
-        } catch (IOException _) {
-            return true;
-        }
+        return liveness.isAnswering(timeout);
     }
 
     /** Returns the line with which the console reports its metrics to the instance. */

@@ -54,7 +54,7 @@ class ConventionsTest {
             Map.entry("Replicator", "targets that administrators define"),
             Map.entry("ReplicationTargetS3Clients", "targets that administrators define"),
             Map.entry("DigestThread", "included in the memory of a request"),
-            Map.entry("BodyBufferPool", "included in the memory of requests"),
+            Map.entry("BodyBufferPool", "its configuration opens the account idle-body-buffers"),
             Map.entry("OutputToInputStreamPipe", "included in the memory of a request"),
             Map.entry("GrpcUploadInputStream", "included in the memory of a request"),
             Map.entry("GrpcShardDamageReporter", "ids of shards"),

@@ -39,17 +39,20 @@ import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
 import dev.anvil.s3.xml.XmlWriter;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
 /** Serves ListBuckets, CreateBucket, HeadBucket, DeleteBucket and GetBucketLocation. */
 @Component
 final class BucketOperations implements S3OperationProvider {
     private static final int MAX_BUCKETS = 10_000;
+    private static final int BUCKETS_PER_CATALOGUE_PAGE = 1_000;
     private static final int MAX_DOCUMENT_BYTES = 64 * 1024;
     private static final RegionName US_EAST_1 = new RegionName("us-east-1");
 
@@ -101,41 +104,52 @@ final class BucketOperations implements S3OperationProvider {
                 .map(PageTokenCodec::decode)
                 .orElse("");
         boolean all = access.mayListAllBuckets(context);
-        BucketPage page = buckets.list(app.tenant().id(), prefix, after, all ? limit : MAX_BUCKETS);
-        List<Bucket> visible = page.buckets().stream()
-                .filter(access.visibleBuckets(context, all))
-                .limit(limit + 1L)
-                .toList();
-        if (visible.size() > limit) {
-            return S3Response.ok()
-                    .xml(xml -> write(xml, app, prefix, visible.subList(0, limit), visible.get(limit - 1)));
-        }
-        if (!all && visible.isEmpty() && !page.more()) {
+        Predicate<Bucket> isVisible = access.visibleBuckets(context, all);
+        List<ListedBucket> visible = new ArrayList<>();
+        BucketPage page;
+        do {
+            page = buckets.list(
+                    app.tenant().id(),
+                    prefix,
+                    after,
+                    all ? Math.min(limit + 1, BUCKETS_PER_CATALOGUE_PAGE) : BUCKETS_PER_CATALOGUE_PAGE);
+            page.buckets().stream()
+                    .filter(isVisible)
+                    .limit(limit + 1L - visible.size())
+                    .forEach(bucket -> visible.add(new ListedBucket(
+                            bucket.name().value(),
+                            bucket.created(),
+                            bucket.region().value())));
+            after = page.more() ? page.buckets().getLast().name().value() : "";
+        } while (page.more() && visible.size() <= limit);
+        if (!all && visible.isEmpty()) {
             throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
         }
-        Bucket last = page.more() ? page.buckets().getLast() : null;
-        return S3Response.ok().xml(xml -> write(xml, app, prefix, visible, last));
+        List<ListedBucket> listed = visible.subList(0, Math.min(limit, visible.size()));
+        return S3Response.ok().xml(xml -> write(xml, app, prefix, listed, visible.size() > limit));
     }
 
-    /** @param last the last bucket before the next page; null if there is none */
-    private static void write(
-            XmlWriter xml, Caller.App app, String prefix, List<Bucket> visible, @Nullable Bucket last) {
+    /** The part of a bucket that is kept until the response is sent, because a response lists up to 10,000. */
+    private record ListedBucket(String name, Instant created, String region) {}
+
+    private static void write(XmlWriter xml, Caller.App app, String prefix, List<ListedBucket> listed, boolean more) {
         xml.openRoot("ListAllMyBucketsResult");
         xml.open("Owner")
                 .element("ID", app.tenant().canonicalId())
                 .element("DisplayName", app.tenant().displayName())
                 .close();
         xml.open("Buckets");
-        for (Bucket bucket : visible) {
+        for (ListedBucket bucket : listed) {
             xml.open("Bucket")
-                    .element("Name", bucket.name().value())
+                    .element("Name", bucket.name())
                     .element("CreationDate", bucket.created())
-                    .element("BucketRegion", bucket.region().value())
+                    .element("BucketRegion", bucket.region())
                     .close();
         }
         xml.close();
-        if (last != null) {
-            xml.element("ContinuationToken", PageTokenCodec.encode(last.name().value()));
+        if (more) {
+            xml.element(
+                    "ContinuationToken", PageTokenCodec.encode(listed.getLast().name()));
         }
         xml.optional("Prefix", prefix.isEmpty() ? null : prefix);
         xml.close();

@@ -7,6 +7,7 @@ import dev.anvil.gateway.memory.Reply;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.s3.xml.XmlElement;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +29,18 @@ final class BucketsTest {
         assertThat(gateway.send("GET", "/photos?location").xml().text()).isEqualTo("eu-west-1");
         assertThat(gateway.send("DELETE", "/photos").status()).isEqualTo(204);
         assertThat(gateway.send("HEAD", "/photos").status()).isEqualTo(404);
+    }
+
+    @Test
+    void oneResponseListsSeveralPagesOfTheCatalogue() {
+        List<String> all =
+                IntStream.rangeClosed(1_000, 2_001).mapToObj(i -> "bucket-" + i).toList();
+        all.forEach(name -> gateway.send("PUT", "/" + name));
+        assertThat(names(gateway.send("GET", "/"))).isEqualTo(all);
+        String token = gateway.send("GET", "/?max-buckets=1000").element("ContinuationToken");
+        assertThat(names(gateway.send("GET", "/?continuation-token=" + token))).isEqualTo(all.subList(1_000, 1_002));
+        gateway.as(MemoryGateway.app("acme", new AppPolicy("bucket:read", "bucket-2001")));
+        assertThat(names(gateway.send("GET", "/"))).containsExactly("bucket-2001");
     }
 
     private static String location(String region) {

@@ -77,12 +77,16 @@ public class ConnectionEvictingHttp11Protocol extends Http11NioProtocol {
         // Processors keep their buffers for request heads, which the memory of the connections has to cover.
         setProcessorCache(HttpConnectionLimiter.maxIncompleteHeads(getMaxConnections() - SPARE_CONNECTIONS));
         super.start();
-        timeoutCheck = getUtilityExecutor()
-                .scheduleWithFixedDelay(
-                        () -> connectionLimiter.closeExpired(TimeUnit.MILLISECONDS.toNanos(getConnectionTimeout())),
-                        1,
-                        1,
-                        TimeUnit.SECONDS);
+        timeoutCheck = getUtilityExecutor().scheduleWithFixedDelay(this::closeExpired, 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** After an exception the executor would never run the check again, and would not log it. */
+    private void closeExpired() {
+        try {
+            connectionLimiter.closeExpired(TimeUnit.MILLISECONDS.toNanos(getConnectionTimeout()));
+        } catch (RuntimeException | Error e) {
+            getLog().error("Connections with incomplete requests could not be closed", e);
+        }
     }
 
     @Override

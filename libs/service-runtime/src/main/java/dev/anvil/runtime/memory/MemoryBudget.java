@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -29,7 +31,13 @@ public final class MemoryBudget {
     private final Map<MemoryArea, Long> processBytes;
 
     private final Map<String, MemoryAccount> accounts = new ConcurrentHashMap<>();
-    /** Includes the accounts of other services in this process. */
+
+    private record Borrower(MemoryAccount account, LongConsumer limit) {}
+
+    /** Only one service of a process, the gateway, has any. */
+    private final List<Borrower> borrowers = new CopyOnWriteArrayList<>();
+
+    /** Includes the accounts of other services in this process, but no borrowers. */
     private final List<MemoryAccount> allAccounts;
 
     public MemoryBudget(long heapBytes, long directBytes) {
@@ -75,12 +83,43 @@ public final class MemoryBudget {
         return add(new MemoryAccount(name, area, share(area, percent), percent));
     }
 
+    /**
+     * Opens an account for buffers that a pool keeps for later requests. It has no part of the heap of its own, but
+     * borrows what the other accounts do not use, see {@link #limitBorrowers}.
+     *
+     * @param limit makes the pool drop its buffers beyond this number of bytes, and keep no more until the next call
+     */
+    public MemoryAccount openBorrowing(String name, long maxBytes, LongSupplier keptBytes, LongConsumer limit) {
+        MemoryAccount account = new MemoryAccount(name, MemoryArea.HEAP, maxBytes, 0);
+        account.countOutside(keptBytes);
+        register(account);
+        borrowers.add(new Borrower(account, limit));
+        return account;
+    }
+
+    /** Divides the heap that the other accounts of the process do not use now, in proportion to the maximum sizes. */
+    public void limitBorrowers() {
+        long used = allAccounts.stream()
+                .filter(account -> account.area() == MemoryArea.HEAP)
+                .mapToLong(MemoryAccount::usedBytes)
+                .sum();
+        long unused = Math.max(0, bytesForClients(MemoryArea.HEAP) - used);
+        long wanted = sum(borrowers.stream().map(Borrower::account).toList());
+        double granted = unused >= wanted ? 1 : (double) unused / wanted;
+        borrowers.forEach(
+                borrower -> borrower.limit().accept((long) (borrower.account().maxBytes() * granted)));
+    }
+
     private MemoryAccount add(MemoryAccount account) {
+        register(account);
+        allAccounts.add(account);
+        return account;
+    }
+
+    private void register(MemoryAccount account) {
         if (accounts.putIfAbsent(account.name(), account) != null) {
             throw new IllegalStateException("the memory account '" + account.name() + "' exists already");
         }
-        allAccounts.add(account);
-        return account;
     }
 
     /** Returns a part of the memory for clients, in percent. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class MemoryBudgetTest {
@@ -23,6 +24,26 @@ class MemoryBudgetTest {
         assertThat(account.usedBytes()).isEqualTo(6 * MIB);
         account.release(6 * MIB);
         assertThat(account.tryReserve(10 * MIB)).isTrue();
+    }
+
+    @Test
+    void poolsBorrowOnlyWhatTheAccountsOfAllServicesDoNotUse() {
+        // Clients can use 236 MiB.
+        MemoryAccount requests = budget.forAnotherService().openShare("requests", MemoryArea.HEAP, 100);
+        AtomicLong small = new AtomicLong();
+        AtomicLong large = new AtomicLong();
+        budget.openBorrowing("small", 20 * MIB, small::get, small::set);
+        budget.openBorrowing("large", 60 * MIB, large::get, large::set);
+        budget.requireSufficientMemory();
+
+        budget.limitBorrowers();
+        assertThat(budget.accounts()).extracting(MemoryAccount::usedBytes).containsExactly(60 * MIB, 20 * MIB);
+        assertThat(requests.tryReserve(196 * MIB)).isTrue();
+        budget.limitBorrowers();
+        assertThat(budget.accounts()).extracting(MemoryAccount::usedBytes).containsExactly(30 * MIB, 10 * MIB);
+        assertThat(requests.tryReserve(40 * MIB)).isTrue();
+        budget.limitBorrowers();
+        assertThat(budget.accounts()).extracting(MemoryAccount::usedBytes).containsExactly(0L, 0L);
     }
 
     @Test
