@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,13 +50,18 @@ final class CorruptShardReporter {
     }
 
     void reportCorruptShards() {
-        ownDrives.get().forEach(this::report);
+        // The catalogue compares each epoch with its own, so equal ones are sent once in a round.
+        Set<Long> notedEpochs = new HashSet<>();
+        ownDrives.get().forEach(drive -> report(drive, notedEpochs));
     }
 
-    private void report(DriveId drive) {
+    private void report(DriveId drive, Set<Long> notedEpochs) {
         try {
             DriveShardInspectionClient.Report report = damageClient.report(drive);
-            placements.noteSeenEpoch(drive, report.epoch());
+            if (!notedEpochs.contains(report.epoch())) {
+                placements.noteSeenEpoch(drive, report.epoch());
+                notedEpochs.add(report.epoch());
+            }
             List<ShardId> corrupt = report.corrupt();
             CorruptionReport last = lastReports.get(drive);
             Instant now = clock.instant();

@@ -17,6 +17,7 @@ class CorruptShardReporterTest {
     private final DriveId drive = DriveId.create();
     private final List<ShardId> corrupt = new ArrayList<>();
     private final List<List<ShardId>> reports = new ArrayList<>();
+    private final List<Long> notedEpochs = new ArrayList<>();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private final CorruptShardReporter reporter =
             new CorruptShardReporter(new Placements(), new Drives(), () -> Set.of(drive), () -> now);
@@ -40,6 +41,17 @@ class CorruptShardReporterTest {
         assertThat(reports).hasSize(3);
     }
 
+    @Test
+    void epochThatSeveralDrivesHaveSeenIsSentOnceInEachRound() {
+        Set<DriveId> drives = Set.of(drive, DriveId.create(), DriveId.create());
+        CorruptShardReporter ofThree = new CorruptShardReporter(new Placements(), new Drives(), () -> drives, () -> now);
+
+        ofThree.reportCorruptShards();
+        ofThree.reportCorruptShards();
+
+        assertThat(notedEpochs).containsExactlyInAnyOrder(0L, 0L, 1L, 1L);
+    }
+
     private final class Drives implements DriveShardInspectionClient {
         @Override
         public Set<ShardId> missing(DriveId asked, List<ShardId> shards) {
@@ -48,7 +60,7 @@ class CorruptShardReporterTest {
 
         @Override
         public Report report(DriveId asked) {
-            return new Report(corrupt, 0);
+            return new Report(corrupt, asked.equals(drive) ? 0 : 1);
         }
     }
 
@@ -71,7 +83,8 @@ class CorruptShardReporterTest {
 
         @Override
         public void noteSeenEpoch(DriveId reported, long epoch) {
-            assertThat(reported).isEqualTo(drive);
+            assertThat(reported.equals(drive)).isEqualTo(epoch == 0);
+            notedEpochs.add(epoch);
         }
     }
 }

@@ -35,6 +35,7 @@ final class AnnouncedAddressMonitor {
     private @Nullable List<PublicAddress> checked;
 
     private long checkedNanos;
+    private boolean pending;
 
     /** @param addresses the addresses served now, without those of services that are still starting */
     AnnouncedAddressMonitor(
@@ -72,11 +73,17 @@ final class AnnouncedAddressMonitor {
         List<PublicAddress> served = addresses.get();
         Duration interval = unreachable.isEmpty() ? checkInterval : checkIntervalWhileUnreachable;
         boolean due = !served.equals(checked) || System.nanoTime() - checkedNanos >= interval.toNanos();
-        if (due && check(served, helpers())) {
+        pending = due && !check(served, helpers());
+        if (due && !pending) {
             checked = served;
             checkedNanos = System.nanoTime();
         }
         return POLL_INTERVAL;
+    }
+
+    /** Returns whether the last call has left a check undone although there are members to ask. */
+    boolean isCheckPending() {
+        return pending && !members.get().isEmpty();
     }
 
     private List<PeerId> helpers() {

@@ -1,5 +1,6 @@
 package dev.anvil.membership.peer;
 
+import dev.anvil.membership.view.MembershipView;
 import dev.anvil.libp2p.discovery.MdnsDiscovery;
 import dev.anvil.libp2p.gossip.Gossip;
 import dev.anvil.libp2p.gossip.GossipMessage;
@@ -56,6 +57,8 @@ public final class ClusterGossip implements AutoCloseable {
 
     private static final Duration REACHABILITY_CHECK_INTERVAL = Duration.ofMinutes(10);
     private static final Duration UNREACHABLE_CHECK_INTERVAL = Duration.ofMinutes(1);
+
+    private static final Duration MAX_WAIT_FOR_VIEW = Duration.ofSeconds(10);
 
     /** How long to wait at shutdown until the leave message is sent. */
     private static final Duration LEAVE_TIMEOUT = Duration.ofMillis(150);
@@ -165,10 +168,14 @@ public final class ClusterGossip implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns the pause until the next call. */
+    /** Returns the pause until the next call, after it has waited for a new view, which new addresses and members cause. */
     Duration checkAnnouncedAddresses() throws InterruptedException {
+        long version = roster.view().version();
         Duration pause = reachability.checkIfDue();
         roster.updateUnreachableAddresses(reachability.unreachableTcpAddresses());
+        if (!reachability.isCheckPending()) {
+            MembershipView _ = roster.awaitNewer(version, MAX_WAIT_FOR_VIEW);
+        }
         return pause;
     }
 

@@ -54,7 +54,7 @@ class MembershipConfiguration {
         SilentNodeTimeouts timings = settings.timings();
         PeriodicNodeRosterUpdater ticker = new PeriodicNodeRosterUpdater(
                 roster, self, new NodeStateChangeLogger(timings.suspectAfter(), timings.pruneAfter()));
-        return BackgroundTask.every(PeriodicNodeRosterUpdater.INTERVAL, "membership-heartbeat", ticker::tick);
+        return new BackgroundTask("membership-heartbeat", ticker::tick);
     }
 
     @Bean

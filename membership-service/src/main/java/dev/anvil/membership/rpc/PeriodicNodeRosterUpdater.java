@@ -9,7 +9,10 @@ import java.util.function.Supplier;
 
 /** Periodically advances the roster's clock, renews this member's own entry and logs state changes of nodes. */
 final class PeriodicNodeRosterUpdater {
-    static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final Duration INTERVAL = Duration.ofMillis(250);
+
+    /** Applies while no node can become suspect within this time. */
+    private static final Duration STABLE_INTERVAL = Duration.ofSeconds(1);
 
     /** State changes within this time are combined into one log line. */
     private static final Duration STATE_LOG_INTERVAL = Duration.ofSeconds(1);
@@ -30,12 +33,15 @@ final class PeriodicNodeRosterUpdater {
         this.ownAnnouncement = ownAnnouncement;
     }
 
-    void tick() {
-        ownAnnouncement.get().ifPresent(ownRegistration::announce);
+    /** Returns the pause until the next call. */
+    Duration tick() {
+        Optional<Announcement> own = ownAnnouncement.get();
+        own.ifPresent(ownRegistration::announce);
         roster.tick();
         if (System.nanoTime() - lastLogNanos >= STATE_LOG_INTERVAL.toNanos()) {
             lastLogNanos = System.nanoTime();
             stateLog.logChanges(roster.view());
         }
+        return own.isPresent() && roster.isStableFor(STABLE_INTERVAL) ? STABLE_INTERVAL : INTERVAL;
     }
 }

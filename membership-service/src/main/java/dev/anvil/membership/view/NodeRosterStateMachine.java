@@ -236,6 +236,17 @@ final class NodeRosterStateMachine {
         }
     }
 
+    /**
+     * Returns whether {@link #tick} will change no state until the given time, even if no node announces itself any more,
+     * and has no usage to publish.
+     */
+    boolean isStableUntil(Instant time) {
+        return !settling
+                && (!usageChanged || time.isBefore(publishedAt.plus(timings.useEvery())))
+                && !entries.isEmpty()
+                && entries.values().stream().allMatch(entry -> isLive(entry, time));
+    }
+
     /** After the clock was set back, all periods that are measured count from now. */
     private void limitTimesTo(Instant now) {
         startedAt = startedAt.isAfter(now) ? now : startedAt;

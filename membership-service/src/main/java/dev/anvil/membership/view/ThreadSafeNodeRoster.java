@@ -35,6 +35,16 @@ public final class ThreadSafeNodeRoster {
         change(() -> roster.tick(clock.instant()));
     }
 
+    /** Returns whether {@link #tick} has nothing to do within this time. */
+    public boolean isStableFor(Duration time) {
+        lock.lock();
+        try {
+            return roster.isStableUntil(clock.instant().plus(time));
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /**
      * Updates the nodes that are registered with other members, and whether this member has yet to find the configured
      * ones.

@@ -72,6 +72,20 @@ class NodeRosterStateMachineTest {
     }
 
     @Test
+    void rosterIsStableOnlyUntilANodeCanBecomeSuspect() {
+        roster.announce(first, storage("a:1", drive), at(0));
+        assertThat(roster.isStableUntil(at(1))).as("while the view is settling").isFalse();
+
+        roster.announce(first, storage("a:1", drive), at(100));
+        roster.tick(at(100));
+        assertThat(roster.isStableUntil(at(102))).isTrue();
+        assertThat(roster.isStableUntil(at(103))).isFalse();
+
+        roster.disconnected(first, at(100));
+        assertThat(roster.isStableUntil(at(101))).isFalse();
+    }
+
+    @Test
     void silenceIsNoticedAfterTheClockWasSetBack() {
         roster.announce(first, storage("a:1", drive), at(3_600));
 

@@ -57,8 +57,9 @@ public final class EmbeddedPostgres implements AutoCloseable {
             throws IOException, InterruptedException {
         PostgresFolder folder = new PostgresFolder(root);
         Files.createDirectories(root);
-        DiskSpaceReserveFile reserve = new DiskSpaceReserveFile(
-                folder.reserve(), () -> Files.getFileStore(root).getUsableSpace());
+        // Finding the file store reads the table of all mounts, so it is done once.
+        DiskSpaceReserveFile reserve =
+                new DiskSpaceReserveFile(folder.reserve(), Files.getFileStore(root)::getUsableSpace);
         reserve.prepareStart();
         PostgresTools tools = PostgresTools.in(PostgresBinaries.of(environment).unpacked(), folder);
         if (!Files.exists(folder.data())) {

@@ -22,6 +22,28 @@ answers() {
         read -r line <&3 && [[ $line == HTTP/* ]]' "$host" "$port" 2>/dev/null
 }
 
+# Waits for the given seconds. The instance writes nothing, and the system closes the input when the instance ends.
+wait_for() {
+    read -r -t "$1" _
+    if [ $? -le 128 ]; then exit 0; fi
+}
+
+# Asks once a second on one connection, for a minute at most. This needs no new process, and Tomcat answers `OPTIONS *`
+# without Spring, so that it costs an idle instance little. Returns 124 if a request gets no answer within two seconds.
+keeps_answering() {
+    local i line
+    for ((i = 0; i < 60; i++)); do
+        wait_for 1
+        printf 'OPTIONS * HTTP/1.1\r\nHost: %s\r\n\r\n' "$host" >&3 || return 1
+        line=
+        until [ "$line" = $'\r' ]; do
+            read -r -t 2 line <&3 || return $(($? > 128 ? 124 : 1))
+        done
+    done
+}
+# Writing to a closed connection must not end this script.
+trap '' PIPE
+
 # The first answer can take longer. Without bash's /dev/tcp there is none.
 until answers; do
     if [ $? -ne 124 ]; then
@@ -46,16 +68,21 @@ failures=0
 pause=1
 dumped=$(du -s "$dumps" 2>/dev/null)
 while :; do
-    # The instance writes nothing. The system closes the input when the instance ends.
-    read -r -t "$pause" _
-    if [ $? -le 128 ]; then exit 0; fi
+    wait_for "$pause"
     answers
-    case $? in
-        0)
-            failures=0
-            pause=1
+    status=$?
+    if [ $status -eq 0 ]; then
+        failures=0
+        # The port has just accepted a connection, so this one does not take minutes.
+        { keeps_answering 3<>"/dev/tcp/$host/$port"; } 2>/dev/null
+        status=$?
+        # A closed connection is no failure, because the server may close any of them.
+        if [ $status -ne 124 ]; then
+            pause=0.2
             continue
-            ;;
+        fi
+    fi
+    case $status in
         124) pause=0.01 ;; # The attempt has taken two seconds.
         *) pause=1 ;;
     esac

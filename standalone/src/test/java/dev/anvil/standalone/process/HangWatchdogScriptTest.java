@@ -6,7 +6,6 @@ import dev.anvil.runtime.setting.HostPort;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -41,6 +40,7 @@ class HangWatchdogScriptTest {
     private Path dumps;
 
     private final AtomicInteger requests = new AtomicInteger();
+    private final AtomicInteger connections = new AtomicInteger();
     private volatile String response = HEALTHY;
     private ServerSocket server;
     /** Accepts connections only if the test does. */
@@ -70,27 +70,32 @@ class HangWatchdogScriptTest {
         script.destroyForcibly();
     }
 
-    /** An empty response means that the connection remains open without one. */
     private void serve(ServerSocket port) {
         try {
             while (true) {
                 Socket client = port.accept();
-                BufferedReader in =
-                        new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII));
-                String line = in.readLine();
-                while (line != null && !line.isEmpty()) {
-                    line = in.readLine();
-                }
-                String text = port == server ? response : HEALTHY;
-                if (!text.isEmpty()) {
-                    OutputStream out = client.getOutputStream();
-                    out.write(text.getBytes(StandardCharsets.US_ASCII));
-                    client.close();
-                }
-                requests.incrementAndGet();
+                connections.incrementAndGet();
+                Thread.ofPlatform().daemon().start(() -> answer(port, client));
             }
         } catch (IOException _) {
             // The test has ended.
+        }
+    }
+
+    /** An empty response means that the connection remains open without one. A closed port ends its connections. */
+    private void answer(ServerSocket port, Socket client) {
+        try (client) {
+            BufferedReader in =
+                    new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII));
+            for (String line = in.readLine(); line != null && !port.isClosed(); line = in.readLine()) {
+                if (line.isEmpty()) {
+                    String text = port == server ? response : HEALTHY;
+                    client.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+                    requests.incrementAndGet();
+                }
+            }
+        } catch (IOException _) {
+            // The script has closed the connection.
         }
     }
 
@@ -104,7 +109,8 @@ class HangWatchdogScriptTest {
 
     @Test
     void killsAnInstanceThatDoesNotAnswerAnyMore() throws Exception {
-        awaitRequests(1);
+        // The third request is the first one on the connection that the script keeps.
+        awaitRequests(3);
         response = "";
         assertThat(instance.waitFor(KILL_LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(instance.exitValue()).isEqualTo(137);
@@ -123,11 +129,12 @@ class HangWatchdogScriptTest {
     }
 
     @Test
-    void instanceThatIsNotReadyContinues() {
+    void instanceThatIsNotReadyContinuesAndIsAskedOnOneConnection() {
         awaitRequests(1);
         response = NOT_READY;
         awaitRequests(MANY);
         assertThat(instance.isAlive()).isTrue();
+        assertThat(connections).as("two single requests, and the connection for all others").hasValue(3);
     }
 
     /** Ctrl-Z in a terminal does the same. */

@@ -22,8 +22,8 @@ public final class SuperblockStore {
     private static final int MAX_SIZE = 4096;
 
     private final DriveDirectory disk;
-    /** The version that was read last, or 0. */
-    private int lastVersion;
+    /** The name of the file that was read last, or empty. */
+    private String lastRead = "";
 
     public SuperblockStore(DriveDirectory disk) {
         this.disk = disk;
@@ -85,7 +85,7 @@ public final class SuperblockStore {
 
     private Optional<Superblock> readLastVersion() {
         try {
-            return lastVersion == 0 ? Optional.empty() : readVersion(lastVersion);
+            return lastRead.isEmpty() ? Optional.empty() : readFile(lastRead);
         } catch (IOException _) {
             // The file may have been replaced. The caller reads all files and reports errors.
             return Optional.empty();
@@ -97,9 +97,9 @@ public final class SuperblockStore {
         IOException unreadable = null;
         for (int version : versions) {
             try {
-                Optional<Superblock> superblock = readVersion(version);
+                Optional<Superblock> superblock = readFile(nameOf(version));
                 if (superblock.isPresent()) {
-                    lastVersion = version;
+                    lastRead = nameOf(version);
                     return superblock;
                 }
             } catch (IOException e) {
@@ -112,8 +112,8 @@ public final class SuperblockStore {
         return Optional.empty();
     }
 
-    private Optional<Superblock> readVersion(int version) throws IOException {
-        try (DriveFile file = disk.open(nameOf(version))) {
+    private Optional<Superblock> readFile(String name) throws IOException {
+        try (DriveFile file = disk.open(name)) {
             ByteBuffer buffer = ByteBuffer.allocate(MAX_SIZE);
             file.read(0, buffer);
             return Superblock.decode(buffer.flip());

@@ -23,6 +23,9 @@ public final class GarbageCollectionWatchdog {
 
     private static final long INTERVAL_MILLIS = 250;
 
+    /** Applies while full collections take little time. The next sample includes the collections of this time. */
+    private static final long IDLE_INTERVAL_MILLIS = 1_000;
+
     /** Those of the serial collector, the parallel collector and G1. The collectors of ZGC and Shenandoah need none. */
     private static final Set<String> FULL_COLLECTORS = Set.of("MarkSweepCompact", "PS MarkSweep", "G1 Old Generation");
 
@@ -57,7 +60,7 @@ public final class GarbageCollectionWatchdog {
         GcOverheadDetector overhead = new GcOverheadDetector(System.nanoTime(), millis(full), millis(others));
         try {
             do {
-                Thread.sleep(INTERVAL_MILLIS);
+                Thread.sleep(overhead.isEmpty() ? IDLE_INTERVAL_MILLIS : INTERVAL_MILLIS);
             } while (!overhead.isExcessive(System.nanoTime(), millis(full), millis(others)));
             errors.write(MESSAGE);
         } catch (InterruptedException _) {

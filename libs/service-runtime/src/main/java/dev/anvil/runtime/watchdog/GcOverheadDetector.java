@@ -47,4 +47,9 @@ final class GcOverheadDetector {
         level = Math.max(0, level + Math.min(full, MAX_STEP_NANOS) - LEAK * program);
         return level >= LIMIT_NANOS;
     }
+
+    /** Returns whether the bucket is empty. */
+    boolean isEmpty() {
+        return level == 0;
+    }
 }
