@@ -43,8 +43,10 @@ class CorruptShardReporterTest {
 
     @Test
     void epochThatSeveralDrivesHaveSeenIsSentOnceInEachRound() {
-        Set<DriveId> drives = Set.of(drive, DriveId.create(), DriveId.create());
-        CorruptShardReporter ofThree = new CorruptShardReporter(new Placements(), new Drives(), () -> drives, () -> now);
+        DriveId second = DriveId.create();
+        Set<DriveId> drives = Set.of(drive, second, DriveId.create());
+        CorruptShardReporter ofThree =
+                new CorruptShardReporter(new Placements(), new Drives(), () -> drives, () -> now);
 
         ofThree.reportCorruptShards();
         ofThree.reportCorruptShards();

@@ -1,6 +1,5 @@
 package dev.anvil.membership.peer;
 
-import dev.anvil.membership.view.MembershipView;
 import dev.anvil.libp2p.discovery.MdnsDiscovery;
 import dev.anvil.libp2p.gossip.Gossip;
 import dev.anvil.libp2p.gossip.GossipMessage;
@@ -15,6 +14,7 @@ import dev.anvil.membership.gossip.MemberHeartbeat;
 import dev.anvil.membership.gossip.MemberId;
 import dev.anvil.membership.gossip.MessageDropReason;
 import dev.anvil.membership.view.Announcement;
+import dev.anvil.membership.view.MembershipView;
 import dev.anvil.membership.view.NodeEntry;
 import dev.anvil.membership.view.RequestedNodeStateChange;
 import dev.anvil.membership.view.ThreadSafeNodeRoster;
@@ -168,7 +168,7 @@ public final class ClusterGossip implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns the pause until the next call, after it has waited for a new view, which new addresses and members cause. */
+    /** Waits for a new view, which new addresses and members cause. Returns the pause until the next call. */
     Duration checkAnnouncedAddresses() throws InterruptedException {
         long version = roster.view().version();
         Duration pause = reachability.checkIfDue();

@@ -237,8 +237,8 @@ final class NodeRosterStateMachine {
     }
 
     /**
-     * Returns whether {@link #tick} will change no state until the given time, even if no node announces itself any more,
-     * and has no usage to publish.
+     * Returns whether {@link #tick} has no usage to publish and no state to change until the given time, even if no
+     * node announces itself any more.
      */
     boolean isStableUntil(Instant time) {
         return !settling

@@ -134,7 +134,9 @@ class HangWatchdogScriptTest {
         response = NOT_READY;
         awaitRequests(MANY);
         assertThat(instance.isAlive()).isTrue();
-        assertThat(connections).as("two single requests, and the connection for all others").hasValue(3);
+        assertThat(connections)
+                .as("two single requests, and the connection for all others")
+                .hasValue(3);
     }
 
     /** Ctrl-Z in a terminal does the same. */

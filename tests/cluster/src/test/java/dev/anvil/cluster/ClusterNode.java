@@ -201,9 +201,13 @@ final class ClusterNode implements Suite {
         return Footprint.of(process().toHandle());
     }
 
+    long pid() {
+        return process().pid();
+    }
+
     /** Returns the UDP ports that the process uses. */
     Set<Integer> udpPorts() {
-        return UdpPorts.of(process().pid());
+        return UdpPorts.of(pid());
     }
 
     /** Returns the average CPU usage during this time, in cores. */

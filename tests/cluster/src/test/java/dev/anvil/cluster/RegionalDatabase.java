@@ -8,7 +8,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Faults of the regional database of a running site. */
+/** Direct access to the regional database of a running site, mostly to cause faults. */
 final class RegionalDatabase {
     private static final String BACKUP = "backup";
 
@@ -77,7 +77,7 @@ final class RegionalDatabase {
 
     /** Returns the first entries of the replication's queue with their errors, and the buckets that are scanned. */
     List<String> versionsToReplicate() {
-        try (Connection connection = DriverManager.getConnection(server + name, user, password);
+        try (Connection connection = connect();
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("select to_json(v) from unreplicated_version v union all"
                         + " select to_json(b) from replicated_bucket b where scanned_key is not null limit 20")) {
@@ -89,6 +89,10 @@ final class RegionalDatabase {
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    Connection connect() throws SQLException {
+        return DriverManager.getConnection(server + name, user, password);
     }
 
     private String endConnections() {

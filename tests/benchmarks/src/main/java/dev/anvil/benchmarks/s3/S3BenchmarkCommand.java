@@ -91,6 +91,13 @@ public final class S3BenchmarkCommand implements Callable<Integer> {
             description = "Of ${COMPLETION-CANDIDATES}, in order. Default: ${DEFAULT-VALUE}.")
     private List<Workload> workloads = new ArrayList<>();
 
+    @Option(
+            names = "--existing",
+            description = "The bucket already contains the --objects, named object-000000000 and so on, and keeps them."
+                    + " put adds keys between them, which stay unless delete follows. For put, get, head, list and"
+                    + " delete.")
+    private boolean existing;
+
     @Option(names = "--json", description = "Print one JSON document instead of text.")
     private boolean json;
 
@@ -107,6 +114,9 @@ public final class S3BenchmarkCommand implements Callable<Integer> {
         if (clients < 1 || clients > 1024) {
             throw usage("--clients takes a number from 1 to 1024, not " + clients);
         }
+        if (existing && (objects < 1 || !workloads.stream().allMatch(Workload::canKeepExistingObjects))) {
+            throw usage("--existing needs --objects, and one of the workloads put, get, head, list and delete");
+        }
         long bytes = parsed("--size", size, SizeAndDurationParser::bytes);
         Load load =
                 new Load(bytes, clients, parsed("--duration", duration, SizeAndDurationParser::duration), keys(bytes));
@@ -115,7 +125,11 @@ public final class S3BenchmarkCommand implements Callable<Integer> {
         try (S3Session session = new S3Session(target)) {
             WorkloadRunner runner = new WorkloadRunner(
                     session, load, json || !isTerminal() ? null : commandLine().getErr());
-            runner.prepare(workloads);
+            if (existing) {
+                runner.useExistingObjects();
+            } else {
+                runner.prepare(workloads);
+            }
             for (Workload workload : workloads) {
                 WorkloadResult result = runner.run(workload);
                 results.add(result);
@@ -128,7 +142,9 @@ public final class S3BenchmarkCommand implements Callable<Integer> {
                 out.println(WorkloadResult.json(target, load, results));
                 out.flush();
             }
-            cleanUp(runner);
+            if (!existing) {
+                cleanUp(runner);
+            }
         }
         return results.stream().anyMatch(result -> result.failures() > 0) ? 1 : 0;
     }

@@ -24,4 +24,8 @@ enum Workload {
     boolean needsObjects() {
         return this != put && this != multipart && this != getpart;
     }
+
+    boolean canKeepExistingObjects() {
+        return this == put || this == get || this == head || this == list || this == delete;
+    }
 }

@@ -33,6 +33,14 @@ final class WorkloadRunner {
     /** The number of the next put. Keys above it do not exist yet. */
     private final AtomicInteger nextPut = new AtomicInteger();
 
+    /** The number of keys that were put between the existing ones. */
+    private final AtomicInteger added = new AtomicInteger();
+
+    /** Makes the added keys differ from those of earlier runs. */
+    private final int runId = new SplittableRandom().nextInt(KEY_BASE);
+
+    private boolean keepsExisting;
+
     WorkloadRunner(S3Session session, S3BenchmarkCommand.Load load, @Nullable PrintWriter progress) {
         this.session = session;
         this.load = load;
@@ -51,6 +59,12 @@ final class WorkloadRunner {
             forEachKey(this::put);
             nextPut.set(load.keys());
         }
+    }
+
+    /** Replaces {@link #prepare}: all keys exist. Puts add further ones, and deletions remove only those. */
+    void useExistingObjects() {
+        keepsExisting = true;
+        nextPut.set(load.keys());
     }
 
     void cleanUp() throws IOException, InterruptedException {
@@ -73,7 +87,11 @@ final class WorkloadRunner {
 
     WorkloadResult run(Workload workload) throws IOException, InterruptedException {
         Request request = switch (workload) {
-            case put -> (_, random) -> put(nextPut.getAndIncrement() % load.keys(), random);
+            case put ->
+                (_, _) -> {
+                    session.put(writtenKey((keepsExisting ? added : nextPut).getAndIncrement()), body);
+                    return body.length;
+                };
             case get -> (key, random) -> session.get(key(random.nextInt(existingKeys())));
             case mixed ->
                 (key, random) -> random.nextInt(10) < 3
@@ -82,7 +100,7 @@ final class WorkloadRunner {
             case list -> (key, random) -> session.list(key(random.nextInt(existingKeys())));
             case delete ->
                 (key, _) -> {
-                    session.delete(key(key));
+                    session.delete(writtenKey(key));
                     return 0;
                 };
             case head ->
@@ -112,7 +130,7 @@ final class WorkloadRunner {
         Meter meter = new Meter();
         long started = System.nanoTime();
         long end = once ? Long.MAX_VALUE : started + load.duration().toNanos();
-        loop(request, meter, started, end, once ? existingKeys() : Integer.MAX_VALUE, workload.name());
+        loop(request, meter, started, end, once ? writtenKeys() : Integer.MAX_VALUE, workload.name());
         return meter.result(workload, System.nanoTime() - started);
     }
 
@@ -127,6 +145,18 @@ final class WorkloadRunner {
             parts.add(Arrays.copyOfRange(body, from, Math.min(body.length, from + partBytes)));
         }
         return parts;
+    }
+
+    /** Returns the key of the put with this number. Added keys are at random positions between the existing ones. */
+    private String writtenKey(int number) {
+        if (!keepsExisting) {
+            return key(number % load.keys());
+        }
+        return key(new SplittableRandom((long) runId + number).nextInt(load.keys())) + "-" + runId + "-" + number;
+    }
+
+    private int writtenKeys() {
+        return keepsExisting ? added.get() : existingKeys();
     }
 
     private int existingKeys() {

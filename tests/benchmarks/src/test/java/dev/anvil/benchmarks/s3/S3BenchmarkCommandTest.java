@@ -10,6 +10,9 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -40,6 +43,40 @@ class S3BenchmarkCommandTest {
             assertThat(err.toString()).isEmpty();
             assertThat(out.toString()).startsWith("{\"target\":").contains("\"requests\":3", "\"failures\":0");
             assertThat(code).isZero();
+        } finally {
+            store.stop(0);
+        }
+    }
+
+    @Test
+    void existingObjectsAreReadButNeitherOverwrittenNorDeleted() throws IOException {
+        Map<String, Set<String>> paths = new ConcurrentHashMap<>();
+        HttpServer store = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        store.createContext("/", exchange -> {
+            paths.computeIfAbsent(exchange.getRequestMethod(), _ -> ConcurrentHashMap.newKeySet())
+                    .add(exchange.getRequestURI().getPath());
+            answerLikeAStoreWithObjectsOfOthers(exchange);
+        });
+        store.start();
+        try {
+            int code = new CommandLine(new S3BenchmarkCommand())
+                    .setOut(new PrintWriter(out))
+                    .execute(
+                            "--endpoint=http://127.0.0.1:" + store.getAddress().getPort(),
+                            "--access-key=key",
+                            "--secret-key=secret",
+                            "--bucket=shared",
+                            "--existing",
+                            "--workload=get,put,delete",
+                            "--objects=3",
+                            "--clients=1",
+                            "--duration=1s",
+                            "--size=1KiB");
+
+            assertThat(code).isZero();
+            assertThat(paths.get("GET")).allMatch(path -> path.matches("/shared/object-00000000[012]"));
+            assertThat(paths.get("PUT")).allMatch(path -> path.matches("/shared/object-00000000[012]-.+"));
+            assertThat(paths.get("DELETE")).isEqualTo(paths.get("PUT"));
         } finally {
             store.stop(0);
         }
