@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -113,6 +115,7 @@ class ClusterCostSpeedIT {
 
     @Test
     void costOfAPutAndAGet() throws IOException {
+        Usage idleAtFirst = measureIdle();
         BenchBucket small = new BenchBucket(nodes.getFirst(), "small", 300, 4 << 10).upload();
         BenchBucket large = new BenchBucket(nodes.getFirst(), "large", 12, 16 << 20).upload();
         for (int round = 0; round < WARM_UP_ROUNDS; round++) {
@@ -126,10 +129,10 @@ class ClusterCostSpeedIT {
             rows.put(workload + " 4 KiB, 32 clients", measure(small, workload, 32));
             rows.put(workload + " 16 MiB, 4 clients", measure(large, workload, 4));
         }
-        Usage idle = measure(() -> {
-            LockSupport.parkNanos(Duration.ofSeconds(20).toNanos());
-            return 0;
-        });
+        // Background work, such as a scrub, can fall into one of the two periods.
+        Usage idle = Collections.min(
+                List.of(idleAtFirst, measureIdle()),
+                Comparator.comparingDouble(usage -> usage.perSecond(Cost.OTHERS_CPU)));
 
         print(rows, idle, "messages between nodes | their bytes | messages with PostgreSQL | their bytes", 0, 4);
         print(rows, idle, "microseconds on the node of the client | on the two others | in PostgreSQL", 4, 7);
@@ -151,6 +154,13 @@ class ClusterCostSpeedIT {
     private static void printRow(String name, Stream<Double> values) {
         System.out.println(values.map(value -> String.format(Locale.ROOT, value < 100 ? "%.1f" : "%,.0f", value))
                 .collect(Collectors.joining(" | ", "| " + name + " | ", " |")));
+    }
+
+    private Usage measureIdle() throws IOException {
+        return measure(() -> {
+            LockSupport.parkNanos(EACH.multipliedBy(2).toNanos());
+            return 0;
+        });
     }
 
     private Usage measure(BenchBucket bucket, String workload, int clients) throws IOException {
