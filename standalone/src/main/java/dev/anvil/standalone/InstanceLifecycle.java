@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import dev.anvil.model.FailureMessage;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.client.FailureTolerance;
@@ -268,7 +269,7 @@ final class InstanceLifecycle {
             removeReadyFiles();
         } catch (IOException e) {
             out.println(
-                    "anvil: cannot delete the files that mark a running instance in " + folder + ": " + e.getMessage());
+                    "anvil: cannot delete the files that mark a running instance in " + folder + ": " + FailureMessage.of(e));
         }
         components.close(out);
     }

@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import dev.anvil.model.FailureMessage;
 import java.io.PrintStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -42,7 +43,7 @@ final class StartedComponents {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (Exception e) {
-            out.println("anvil: " + component.name() + " did not stop cleanly: " + e.getMessage());
+            out.println("anvil: " + component.name() + " did not stop cleanly: " + FailureMessage.of(e));
         }
     }
 }

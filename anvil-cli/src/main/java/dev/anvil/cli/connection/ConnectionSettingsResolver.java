@@ -1,5 +1,6 @@
 package dev.anvil.cli.connection;
 
+import dev.anvil.model.FailureMessage;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
@@ -99,7 +100,7 @@ final class ConnectionSettingsResolver {
         try {
             return Files.exists(file) ? Optional.of(EnvFile.read(file)) : Optional.empty();
         } catch (IOException e) {
-            throw new ClientFailure(file + " cannot be read: " + e.getMessage(), e);
+            throw new ClientFailure(file + " cannot be read: " + FailureMessage.of(e), e);
         }
     }
 

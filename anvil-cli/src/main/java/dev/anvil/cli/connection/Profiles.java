@@ -1,5 +1,6 @@
 package dev.anvil.cli.connection;
 
+import dev.anvil.model.FailureMessage;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.signin.SignInSession;
 import dev.anvil.client.ClientFailure;
@@ -51,7 +52,7 @@ public final class Profiles {
         try {
             return Files.exists(file) ? Optional.of(EnvFile.read(file)) : Optional.empty();
         } catch (IOException e) {
-            throw new ClientFailure("the profile " + file + " cannot be read: " + e.getMessage(), e);
+            throw new ClientFailure("the profile " + file + " cannot be read: " + FailureMessage.of(e), e);
         }
     }
 
@@ -77,7 +78,7 @@ public final class Profiles {
             renewed.write(file);
             return renewed;
         } catch (IOException e) {
-            throw new ClientFailure("the profile " + file + " cannot be renewed: " + e.getMessage(), e);
+            throw new ClientFailure("the profile " + file + " cannot be renewed: " + FailureMessage.of(e), e);
         }
     }
 
@@ -88,7 +89,7 @@ public final class Profiles {
             profile.write(file);
             return file;
         } catch (IOException e) {
-            throw new ClientFailure("the profile " + file + " cannot be written: " + e.getMessage(), e);
+            throw new ClientFailure("the profile " + file + " cannot be written: " + FailureMessage.of(e), e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.cli.minio;
 
+import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -97,7 +98,7 @@ final class BucketVersionSynchronizer {
                 attempt(key, step);
             } catch (Error e) {
                 // Otherwise the thread would end, and the key would not be reported as missing.
-                progress.missing(key, e.toString());
+                progress.missing(key, FailureMessage.of(e));
                 throw e;
             } finally {
                 running.release();

@@ -2,6 +2,7 @@ package dev.anvil.cli.minio;
 
 import dev.anvil.cli.connection.RequestSigner;
 import dev.anvil.client.XmlResponseElement;
+import dev.anvil.model.FailureMessage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -110,7 +111,7 @@ final class S3StoreClient implements AutoCloseable {
                         || (e instanceof S3StoreRequestException refused && !refused.isTemporary())) {
                     throw e instanceof S3StoreRequestException
                             ? e
-                            : new IOException(endpoint + " cannot be reached: " + e, e);
+                            : new IOException(endpoint + " cannot be reached: " + FailureMessage.of(e), e);
                 }
                 Thread.sleep(pause);
                 pause = pause.multipliedBy(2);

@@ -1,12 +1,11 @@
 package dev.anvil.cli.output;
 
 import dev.anvil.client.RefusalReasonTrailer;
+import dev.anvil.model.FailureMessage;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
+import java.net.UnknownHostException;
 import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /** Converts exceptions to error messages that say what to do. */
@@ -19,18 +18,15 @@ public final class ErrorMessageFormatter {
             when RefusalReasonTrailer.isLocked(grpc) ->
                 String.valueOf(grpc.getStatus().getDescription());
             case StatusRuntimeException grpc -> ofStatus(grpc.getStatus());
-            case NoSuchFileException missing -> "file not found: " + missing.getFile();
-            case AccessDeniedException denied -> "permission denied: " + denied.getFile();
-            case FileAlreadyExistsException taken -> "a file is in the way: " + taken.getFile();
-            case FileSystemException file -> String.valueOf(file.getMessage());
             case InterruptedException _ -> "interrupted";
-            default -> messageOrClassName(failure);
+            case FileSystemException _, UnknownHostException _ -> FailureMessage.of(failure);
+            // The messages of commands are complete, and may have several lines.
+            default -> hasOwnMessage(failure) ? String.valueOf(failure.getMessage()) : FailureMessage.of(failure);
         };
     }
 
-    private static String messageOrClassName(Throwable failure) {
-        String message = failure.getMessage();
-        return message == null ? failure.getClass().getSimpleName() : message;
+    private static boolean hasOwnMessage(Throwable failure) {
+        return failure.getMessage() != null && !failure.getMessage().equals(String.valueOf(failure.getCause()));
     }
 
     private static String ofStatus(Status status) {

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.identityprovider;
 
+import dev.anvil.model.FailureMessage;
 import dev.anvil.gateway.catalogue.Role;
 import dev.anvil.gateway.catalogue.RoleSource;
 import java.io.IOException;
@@ -83,7 +84,7 @@ final class IdentityProviderChecker implements ProviderDiagnostics {
                     ? List.of("it publishes no keys")
                     : List.of();
         } catch (IOException | ParseException | IllegalArgumentException e) {
-            return List.of("its keys cannot be read: " + e.getMessage());
+            return List.of("its keys cannot be read: " + FailureMessage.of(e));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.anvil.catalogue.queue.UnreplicatedVersion;
 import dev.anvil.copier.NamedReplicationTarget;
 import dev.anvil.copier.VersionCopier;
 import dev.anvil.model.BucketId;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.LeasedQueueConsumer;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -110,7 +111,7 @@ final class Replicator {
             return Optional.empty();
         } catch (RuntimeException e) {
             LOG.warn("Unexpected failure of the replication of {}", describe(version), e);
-            fail(version, e.toString());
+            fail(version, FailureMessage.of(e));
             return Optional.empty();
         }
         count("done");

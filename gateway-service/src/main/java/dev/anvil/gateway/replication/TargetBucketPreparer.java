@@ -3,6 +3,7 @@ package dev.anvil.gateway.replication;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.io.IOException;
 import java.net.URI;
@@ -100,7 +101,7 @@ public final class TargetBucketPreparer {
         try (HttpClient http = HttpClient.newBuilder().sslContext(clients.tls()).build()) {
             return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == OK;
         } catch (IOException e) {
-            throw ServiceFailure.invalid("cannot reach " + endpoint + ": " + e);
+            throw ServiceFailure.invalid("cannot reach " + endpoint + ": " + FailureMessage.of(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw ServiceFailure.unavailable("the gateway is stopping", e);

@@ -1,6 +1,7 @@
 package dev.anvil.gc.lease;
 
 import dev.anvil.catalogue.queue.Task;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import java.time.Duration;
@@ -72,7 +73,7 @@ final class TaskOutcomeReporter {
      * that a long outage does not turn tasks into dead letters.
      */
     String fail(Task task, LeaseCheck lease, Exception failure) {
-        String error = failure.getMessage() == null ? failure.toString() : failure.getMessage();
+        String error = FailureMessage.of(failure);
         if (isUnavailable(failure)) {
             Duration delay = DURING_OUTAGES.delayFor(task, clock.instant());
             // Different delays separate a task that always causes this failure from the others of its batch.

@@ -1,5 +1,6 @@
 package dev.anvil.client;
 
+import dev.anvil.model.FailureMessage;
 import io.grpc.ChannelCredentials;
 import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
@@ -28,7 +29,7 @@ public record CaFile(Path file) {
                     .trustManager(file.toFile())
                     .build();
         } catch (IOException e) {
-            throw new ClientFailure("--ca-file " + file + " cannot be read: " + e.getMessage(), e);
+            throw new ClientFailure("--ca-file " + file + " cannot be read: " + FailureMessage.of(e), e);
         }
     }
 
@@ -64,7 +65,7 @@ public record CaFile(Path file) {
         } catch (CertificateException e) {
             throw noCertificate(e);
         } catch (IOException e) {
-            throw new ClientFailure("--ca-file " + file + " cannot be read: " + e.getMessage(), e);
+            throw new ClientFailure("--ca-file " + file + " cannot be read: " + FailureMessage.of(e), e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.anvil.membership.peer;
 
+import dev.anvil.model.FailureMessage;
 import dev.anvil.libp2p.gossip.GossipMetric;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.host.HostSettings;
@@ -41,7 +42,7 @@ class ClusterNetworkConfiguration {
             return new HostKeyFile(settings.keyFile()).loadOrCreate();
         } catch (IOException e) {
             throw new InvalidSettingException(
-                    "ANVIL_MEMBERSHIP_DATA", settings.data(), "cannot store the key of the member: " + e.getMessage());
+                    "ANVIL_MEMBERSHIP_DATA", settings.data(), "cannot store the key of the member: " + FailureMessage.of(e));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.anvil.standalone.process;
 
 import dev.anvil.console.session.Credentials;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.standalone.meter.ConsoleMetrics;
 import dev.anvil.standalone.output.ParentProcessLogAppender;
@@ -208,7 +209,7 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
             metrics.clear();
             return "exit code " + started.waitFor();
         } catch (IOException e) {
-            return e.toString();
+            return FailureMessage.of(e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.setting;
 
+import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +64,9 @@ public final class MinioVariables {
             return Files.readString(path).strip();
         } catch (IOException e) {
             throw new InvalidSettingException(
-                    variable + FILE_SUFFIX, "'" + file + "'", "name a file that can be read (" + e + ")");
+                    variable + FILE_SUFFIX,
+                    "'" + file + "'",
+                    "name a file that can be read (" + FailureMessage.of(e) + ")");
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.setting;
 
+import dev.anvil.model.FailureMessage;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
@@ -43,7 +44,7 @@ public record PersistedStartOptions(Map<String, String> values) {
                             ? EnvFile.read(folder.settings()).values()
                             : Map.of());
         } catch (IOException e) {
-            throw new ClientFailure(folder.settings() + " cannot be read: " + e.getMessage(), e);
+            throw new ClientFailure(folder.settings() + " cannot be read: " + FailureMessage.of(e), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.anvil.storage.drive;
 
 import dev.anvil.model.DriveId;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.storage.engine.Drive;
@@ -309,7 +310,7 @@ final class DriveOpener implements AutoCloseable {
     }
 
     private static LocalDrive refused(Path folder, Optional<DriveId> id, Exception cause) {
-        String problem = cause instanceof StorageFailure failure ? failure.message() : cause.toString();
+        String problem = cause instanceof StorageFailure failure ? failure.message() : FailureMessage.of(cause);
         LOG.error("Drive rejected: {}: {}", folder, problem, cause instanceof StorageFailure ? null : cause);
         return new LocalDrive.Refused(folder, id, problem);
     }

@@ -1,6 +1,6 @@
 package dev.anvil.storage.engine;
 
-import java.io.IOException;
+import dev.anvil.model.FailureMessage;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -29,10 +29,9 @@ final class DriveHealth {
 
     /** Marks the drive as failed and returns the exception to throw. */
     StorageFailure.DriveFailed fail(String operation, Throwable cause) {
-        // The message of an unexpected exception says little without its type.
-        String reason = cause instanceof IOException ? cause.getMessage() : cause.toString();
+        String reason = FailureMessage.of(cause);
         StorageFailure.DriveFailed failed =
-                new StorageFailure.DriveFailed("drive " + drive + " has failed: " + operation + ": " + reason, cause);
+                new StorageFailure.DriveFailed("drive " + drive + " has failed: " + operation + " failed: " + reason, cause);
         failure.compareAndSet(null, failed);
         return failed;
     }

@@ -57,7 +57,7 @@ class GroupCommitTest {
         assertThat(waiting)
                 .allSatisfy(done -> assertThatThrownBy(() -> done.get(10, TimeUnit.SECONDS))
                         .hasCauseInstanceOf(DriveFailed.class)
-                        .hasMessageContaining("IllegalStateException: injected"));
+                        .hasMessageContaining("injected"));
         assertThat(health.isFailed()).isTrue();
         assertThat(whenDurable(() -> {}))
                 .as("a request that arrives after the failure")

@@ -5,10 +5,10 @@ import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardWriter;
 import dev.anvil.blob.peer.OutgoingShardWriteFrame.End;
 import dev.anvil.blob.peer.OutgoingShardWriteFrame.OutgoingUnit;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.model.ShardId;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -64,9 +64,7 @@ final class GrpcShardWriter implements ShardWriter {
         switch (failure) {
             case null -> {}
             case ShardException shardException -> throw shardException;
-            case CompletionException wrapped ->
-                throw new ShardException(ShardFailure.UNREACHABLE, String.valueOf(wrapped.getCause()), wrapped);
-            default -> throw new ShardException(ShardFailure.UNREACHABLE, failure.toString(), failure);
+            default -> throw new ShardException(ShardFailure.UNREACHABLE, FailureMessage.of(failure), failure);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.anvil.client.signin;
 import com.google.gson.JsonObject;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Json;
+import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -59,10 +60,7 @@ final class SignInHttpClient implements AutoCloseable {
             HttpResponse<String> response = http.send(built, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES));
             return new Response(response.statusCode(), response.body());
         } catch (IOException e) {
-            throw new ClientFailure(
-                    built.uri().resolve("/") + " cannot be reached: "
-                            + (e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage()),
-                    e);
+            throw new ClientFailure(built.uri().resolve("/") + " cannot be reached: " + FailureMessage.of(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ClientFailure("interrupted", e);

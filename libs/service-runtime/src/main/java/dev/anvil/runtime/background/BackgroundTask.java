@@ -1,5 +1,6 @@
 package dev.anvil.runtime.background;
 
+import dev.anvil.model.FailureMessage;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +21,6 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundTask.class);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
-    private static final int MAX_FAILURE_CHARACTERS = 200;
 
     /** One run of a task. */
     @FunctionalInterface
@@ -137,12 +137,6 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         }
     }
 
-    /** Returns the beginning of the message. The log has all of it. */
-    private static String summary(Throwable e) {
-        String text = e.toString().lines().findFirst().orElse("");
-        return text.length() <= MAX_FAILURE_CHARACTERS ? text : text.substring(0, MAX_FAILURE_CHARACTERS) + "...";
-    }
-
     private Duration runOnce() throws InterruptedException {
         try {
             Duration next = work.run();
@@ -155,7 +149,7 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
             if (failure == null && isRunning()) {
                 LOG.warn("Background task failed and will be retried: {}", name, e);
             }
-            failure = summary(e);
+            failure = FailureMessage.of(e);
             return PAUSE_AFTER_FAILURE;
         } finally {
             runs++;

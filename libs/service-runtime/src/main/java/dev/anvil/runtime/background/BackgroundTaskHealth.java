@@ -1,5 +1,8 @@
 package dev.anvil.runtime.background;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -32,13 +35,25 @@ public final class BackgroundTaskHealth implements HealthIndicator, SmartInitial
     public Health health() {
         Health.Builder health = Health.up();
         tasks.forEach(task -> health.withDetail(task.name(), state(task)));
-        String failing = tasks.stream()
-                .filter(task -> task.failure().isPresent())
-                .map(task -> "the background task " + task.name() + " " + state(task))
+        // An outage of the database stops many tasks for the same reason.
+        Map<String, List<String>> namesByFailure = new LinkedHashMap<>();
+        for (BackgroundTask task : tasks) {
+            task.failure()
+                    .ifPresent(failure -> namesByFailure
+                            .computeIfAbsent(failure, _ -> new ArrayList<>())
+                            .add(task.name()));
+        }
+        String failing = namesByFailure.entrySet().stream()
+                .map(entry -> warning(entry.getValue(), entry.getKey()))
                 .collect(Collectors.joining("; "));
         return failing.isEmpty()
                 ? health.build()
                 : health.withDetail("warning", failing).build();
+    }
+
+    private static String warning(List<String> names, String failure) {
+        return (names.size() == 1 ? "the background task %s fails: %s" : "the background tasks %s fail: %s")
+                .formatted(String.join(", ", names), failure);
     }
 
     private static String state(BackgroundTask task) {

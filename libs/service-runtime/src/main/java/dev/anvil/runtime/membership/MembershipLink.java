@@ -1,5 +1,6 @@
 package dev.anvil.runtime.membership;
 
+import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.setting.HostPort;
 import java.time.Duration;
@@ -117,7 +118,7 @@ public final class MembershipLink implements AutoCloseable {
             failures = connectedTo == null ? failures + 1 : 1;
             report(member, failure);
         } catch (RuntimeException | Error e) {
-            problem = "the connection to the member at " + member + " failed unexpectedly: " + e;
+            problem = "the connection to the member at " + member + " failed unexpectedly: " + FailureMessage.of(e);
             throw e;
         } finally {
             connectedTo = null;

@@ -114,10 +114,8 @@ final class BackgroundTaskTest {
             assertThat(health.getStatus()).isEqualTo(Status.UP);
             assertThat(health.getDetails())
                     .containsEntry("sweep", "every 60.0 s")
-                    .containsEntry("upkeep", "fails: java.lang.IllegalStateException: no connection")
-                    .containsEntry(
-                            "warning",
-                            "the background task upkeep fails: java.lang.IllegalStateException: no connection");
+                    .containsEntry("upkeep", "fails: no connection")
+                    .containsEntry("warning", "the background task upkeep fails: no connection");
         }
     }
 

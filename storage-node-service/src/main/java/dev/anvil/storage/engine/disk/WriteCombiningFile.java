@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine.disk;
 
+import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -224,7 +225,7 @@ final class WriteCombiningFile implements DriveFile {
      * reported as a full disk either, since the writer would then continue.
      */
     private IOException recordFailure(Throwable e) {
-        IOException reason = e instanceof IOException failure ? failure : new IOException(e.toString(), e);
+        IOException reason = e instanceof IOException failure ? failure : new IOException(FailureMessage.of(e), e);
         writeFailure = reason;
         return reason;
     }
