@@ -32,7 +32,7 @@ export function showKeys() {
       element('div', {class: 'dialog-body stack'}, ...Object.entries(KEYS).map(section))));
 }
 
-/** An item is {icon, name, note, go}, where `go` is an address or a function. */
+/** An item is {icon, name, note, go}, where `go` is an address or a function. With `type` instead of `go`, it continues the search with that text. */
 class Palette {
   #bucket = location.pathname.match(/^\/buckets\/([^/]+)/)?.[1];
   #names = {buckets: [], users: [], groups: [], roles: [], settings: {}};
@@ -110,16 +110,21 @@ class Palette {
         .sort((a, b) => b.name.toLowerCase().startsWith(text) - a.name.toLowerCase().startsWith(text)).slice(0, text ? SHOWN : 2 * SHOWN);
     const people = (kind, symbol, names) =>
       names.map(name => ({icon: symbol, name, note: kind, go: `/access/${kind.toLowerCase()}s/${encodeURIComponent(name)}`}));
-    // "photos cors" finds a setting of any bucket.
-    const named = buckets.filter(name => words.length > 1 && words.some(word => name.includes(word))).slice(0, SHOWN);
-    const configured = [...new Set([this.#bucket, ...named, ...buckets.slice(0, SHOWN)])].filter(Boolean);
+    const setting = (path, name, bucket) => ({icon: 'settings', name: `${name} of ${bucket}`, words: text, go: `/buckets/${bucket}/settings/${path}`});
+    // "cors" finds the setting once, and "photos cors" finds it in any bucket.
+    const settingItems = ([path, name]) => {
+      if (matches(`${name} settings`)) {
+        return this.#bucket ? setting(path, name, this.#bucket) : {icon: 'settings', name, note: 'Choose a bucket', words: text, type: `${name} of `};
+      }
+      return words.some(word => name.toLowerCase().includes(word))
+        ? buckets.filter(bucket => matches(`${name} settings of ${bucket}`)).slice(0, SHOWN).map(bucket => setting(path, name, bucket)) : [];
+    };
     return {
       'Buckets': best(buckets.map(name => ({icon: 'bucket', name, go: `/buckets/${name}`}))).slice(0, SHOWN),
       'Pages': best([...[...document.querySelectorAll('#sidebar a.sidebar-link')].map(link =>
         ({icon: link.querySelector('use').getAttribute('href').split('#')[1], name: link.textContent.trim(), go: link.getAttribute('href')})),
       {icon: 'terminal', name: 'Keyboard shortcuts', go: showKeys}]),
-      'Settings': text ? best(configured.flatMap(bucket => Object.entries(settings).map(([path, name]) => ({icon: 'settings', name, note: bucket,
-        words: `${name} settings ${words.length > 1 ? bucket : ''}`, go: `/buckets/${bucket}/settings/${path}`})))) : [],
+      'Settings': text ? best(Object.entries(settings).flatMap(settingItems)) : [],
       'Access': text ? best([...people('User', 'users', users), ...people('Group', 'users', groups), ...people('Role', 'shield', roles)]) : [],
       'Files': [...this.#files.slice(0, SHOWN_FILES), ...text && this.#bucket
         ? [{icon: 'search', name: `Search all of ${this.#bucket} for “${this.#text}”`, go: url(`/buckets/${this.#bucket}`, {filter: this.#text})}] : []],
@@ -156,7 +161,13 @@ class Palette {
     }
   }
 
-  #go({go}) {
+  #go({go, type}) {
+    if (type) {
+      this.#input.value = type;
+      this.#input.focus();
+      this.#change();
+      return;
+    }
     this.#dialog.close();
     if (typeof go === 'function') {
       go();

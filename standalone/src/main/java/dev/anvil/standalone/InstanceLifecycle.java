@@ -1,10 +1,10 @@
 package dev.anvil.standalone;
 
-import dev.anvil.model.FailureMessage;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.client.FailureTolerance;
 import dev.anvil.console.session.Credentials;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.log.StartupWaitLog;
 import dev.anvil.runtime.setting.HostPort;
@@ -268,8 +268,8 @@ final class InstanceLifecycle {
         try {
             removeReadyFiles();
         } catch (IOException e) {
-            out.println(
-                    "anvil: cannot delete the files that mark a running instance in " + folder + ": " + FailureMessage.of(e));
+            out.println("anvil: cannot delete the files that mark a running instance in " + folder + ": "
+                    + FailureMessage.of(e));
         }
         components.close(out);
     }

@@ -1,11 +1,11 @@
 package dev.anvil.cli.connection;
 
-import dev.anvil.model.FailureMessage;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.client.CaFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

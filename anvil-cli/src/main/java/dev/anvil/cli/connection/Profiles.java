@@ -1,9 +1,9 @@
 package dev.anvil.cli.connection;
 
-import dev.anvil.model.FailureMessage;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.signin.SignInSession;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

@@ -1,14 +1,17 @@
 package dev.anvil.console.admin;
 
+import dev.anvil.client.BucketEntry;
 import dev.anvil.client.ReplicationInfo;
 import dev.anvil.console.bucket.SettingsOverview;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
+import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -20,6 +23,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 /** The replication of buckets to other stores. */
 @Controller
 final class ReplicationsController {
+    private static final int MAX_SUGGESTIONS = 200;
+
     private final SignedInGatewayClient client;
     private final SettingsOverview overview;
 
@@ -31,6 +36,13 @@ final class ReplicationsController {
     @GetMapping("/admin/replications")
     String replications(ConsoleSession session, Model model) {
         model.addAttribute("replications", client.administration(session).replications());
+        // Buckets of other tenants can be typed.
+        model.addAttribute(
+                "buckets",
+                EmptyIfAccessDenied.get(() -> client.buckets(session).list("")).orElse(List.of()).stream()
+                        .map(BucketEntry::name)
+                        .limit(MAX_SUGGESTIONS)
+                        .toList());
         return "admin/replications";
     }
 

@@ -44,6 +44,7 @@ final class TasksController {
         model.addAttribute("counts", server.countTasks());
         model.addAttribute("sweep", server.sweepState());
         model.addAttribute("tasks", server.tasks(optional(state), optional(type), MAX_SHOWN));
+        model.addAttribute("words", new TaskWords());
         model.addAttribute("shown", MAX_SHOWN);
         model.addAttribute("state", state);
         model.addAttribute("type", type);
@@ -89,7 +90,7 @@ final class TasksController {
     @PostMapping("/admin/tasks/sweep")
     String resumeSweep(ConsoleSession session, HttpServletResponse response) {
         var _ = client.administration(session).resumeSweep();
-        FlashMessage.success(response, "Deletion of shards was resumed");
+        FlashMessage.success(response, "Deletion of unused data was resumed");
         return "redirect:/admin/tasks";
     }
 }

@@ -114,14 +114,18 @@ final class IdentityController {
         model.addAttribute("identity", identity);
         model.addAttribute("may", account.may(identity.arn()));
         model.addAttribute("attached", identities.attachedPolicies(kind, name));
-        model.addAttribute("inline", inlinePolicies(identities, kind, name));
+        model.addAttribute("inline", inlinePolicies(identities, kind, name, MAX_SUMMARIES));
         model.addAttribute(
                 "policies",
                 EmptyIfAccessDenied.get(() -> account.policies().list(MAX_SHOWN))
                         .orElse(List.of()));
         if (kind != IamIdentityType.ROLE) {
             boolean user = kind == IamIdentityType.USER;
-            model.addAttribute("related", user ? identities.groupsOf(name) : identities.members(name));
+            List<String> related = user ? identities.groupsOf(name) : identities.members(name);
+            model.addAttribute("related", related);
+            if (user) {
+                model.addAttribute("inherited", policiesOfGroups(identities, related));
+            }
             model.addAttribute(
                     "others",
                     EmptyIfAccessDenied.get(() -> identities.list(user ? IamIdentityType.GROUP : IamIdentityType.USER))
@@ -141,10 +145,26 @@ final class IdentityController {
         return "access/identity";
     }
 
-    private static List<PolicyInWords> inlinePolicies(IdentityClient identities, IamIdentityType kind, String name) {
+    /** The policies that a user has through a group. */
+    public record GroupPolicies(String group, List<String> attached, List<PolicyInWords> inline) {}
+
+    /** Leaves out the groups whose policies the person may not list. IAM allows ten groups for a user. */
+    private static List<GroupPolicies> policiesOfGroups(IdentityClient identities, List<String> groups) {
+        return groups.stream()
+                .flatMap(group -> EmptyIfAccessDenied.get(() -> new GroupPolicies(
+                                group,
+                                identities.attachedPolicies(IamIdentityType.GROUP, group),
+                                inlinePolicies(
+                                        identities, IamIdentityType.GROUP, group, MAX_SUMMARIES / groups.size())))
+                        .stream())
+                .toList();
+    }
+
+    private static List<PolicyInWords> inlinePolicies(
+            IdentityClient identities, IamIdentityType kind, String name, int maxSummaries) {
         List<PolicyInWords> summaries = new ArrayList<>();
         for (String policy : identities.inlinePolicies(kind, name)) {
-            Optional<String> document = summaries.size() < MAX_SUMMARIES
+            Optional<String> document = summaries.size() < maxSummaries
                     ? EmptyIfAccessDenied.get(() -> identities.policy(kind, name, policy))
                     : Optional.empty();
             summaries.add(document.map(json -> PolicyInWords.of(policy, json))

@@ -2,12 +2,14 @@ package dev.anvil.console.page;
 
 import dev.anvil.client.RefusalReasonTrailer;
 import io.grpc.StatusRuntimeException;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.tomcat.util.http.InvalidParameterException;
 import org.springframework.beans.TypeMismatchException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.util.StringUtils;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -44,12 +46,12 @@ public record Problem(HttpStatus status, String title, String explanation) {
     }
 
     private static Problem of(AwsServiceException failure) {
-        String code = failure.awsErrorDetails() == null
-                ? ""
-                : String.valueOf(failure.awsErrorDetails().errorCode());
-        String message = failure.awsErrorDetails() == null
-                ? "The store answered with status " + failure.statusCode()
-                : String.valueOf(failure.awsErrorDetails().errorMessage());
+        // The response to a HEAD request has no body, and so neither a code nor a message.
+        Optional<AwsErrorDetails> details = Optional.ofNullable(failure.awsErrorDetails());
+        String code = details.map(AwsErrorDetails::errorCode).orElse("");
+        String message = details.filter(_ -> !code.isEmpty())
+                .map(AwsErrorDetails::errorMessage)
+                .orElse("The store answered with status " + failure.statusCode() + ". The address may be mistyped.");
         if (INVALID_KEY.contains(code)) {
             return invalidKey();
         }
@@ -61,9 +63,9 @@ public record Problem(HttpStatus status, String title, String explanation) {
                 new Problem(
                         HttpStatus.FORBIDDEN,
                         "You do not have permission",
-                        "Your access key does not allow this. Ask an administrator for access. ("
+                        "Your access key does not allow this. Ask an administrator for access."
                                 // IAM names the missing permission.
-                                + (failure instanceof S3Exception ? code : message) + ")");
+                                + inParentheses(failure instanceof S3Exception ? code : message));
             case 404 -> new Problem(HttpStatus.NOT_FOUND, "Not found", sentence(message));
             case 409, 412 ->
                 new Problem(
@@ -77,7 +79,7 @@ public record Problem(HttpStatus status, String title, String explanation) {
                                 ? HttpStatus.BAD_REQUEST
                                 : HttpStatus.BAD_GATEWAY,
                         "The request was refused",
-                        message + (code.isEmpty() ? "" : " (" + code + ")"));
+                        message + inParentheses(code));
         };
     }
 
@@ -115,6 +117,10 @@ public record Problem(HttpStatus status, String title, String explanation) {
     /** The messages of the services begin with a small letter and have no period. */
     private static String sentence(String message) {
         return StringUtils.capitalize(message) + (message.endsWith(".") ? "" : ".");
+    }
+
+    private static String inParentheses(String text) {
+        return text.isEmpty() ? "" : " (" + text + ")";
     }
 
     private static Problem quotaExceeded(String message) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
@@ -34,6 +35,9 @@ final class MarkdownRenderer {
 
     /** At each line of a paragraph, the parser may copy the list of the earlier ones. In characters per entry. */
     private static final int COST_OF_COPIED_LINE = 16;
+
+    /** The beginning of an item of a task list. Tags of the author are escaped, so only the renderer writes these. */
+    private static final Pattern TASK = Pattern.compile("(<li>(?:\\n<p>)?)\\[([ xX])] ");
 
     private static final List<TablesExtension> EXTENSIONS = List.of((TablesExtension) TablesExtension.create());
     private static final HtmlRenderer HTML = HtmlRenderer.builder()
@@ -61,7 +65,8 @@ final class MarkdownRenderer {
             LimitedHtml html = new LimitedHtml();
             new MarkdownRenderer(markdown.length()).requireCheapParagraphs(markdown);
             HTML.render(configure(Parser.builder()).build().parse(markdown), html);
-            return Optional.of(html.toString());
+            return Optional.of(TASK.matcher(html.toString())
+                    .replaceAll(task -> task.group(1) + (task.group(2).isBlank() ? "☐ " : "☑ ")));
         } catch (TooComplexException _) {
             return Optional.empty();
         }

@@ -23,6 +23,8 @@ public final class PreviewFrameRenderer {
     private static final int TABLE_ROW = 33;
     private static final int TABLE_TITLE = 49;
     private static final int PROSE_LINE = 24;
+    private static final int PROSE_HEADING = 40;
+    private static final int PROSE_TABLE_ROW = 38;
     private static final int PROSE_SPACE = 16;
     private static final int PROSE_PADDING = 56;
     private static final int PROSE_CHARACTERS = 90;
@@ -87,6 +89,11 @@ public final class PreviewFrameRenderer {
             }
             if (line.isBlank()) {
                 height += PROSE_SPACE;
+            } else if (line.startsWith("|")) {
+                // The line below the head of a table is not a row.
+                height += line.chars().allMatch(each -> "|-: ".indexOf(each) >= 0) ? 0 : PROSE_TABLE_ROW;
+            } else if (line.startsWith("#")) {
+                height += Math.ceilDiv(line.length(), charactersPerLine) * PROSE_HEADING;
             } else {
                 paragraph += line.strip().length() + 1;
             }

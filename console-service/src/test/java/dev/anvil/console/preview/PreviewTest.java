@@ -16,6 +16,13 @@ class PreviewTest {
     }
 
     @Test
+    void itemsOfTaskListsHaveBoxes() {
+        assertThat(MarkdownRenderer.render("- [ ] open\n- [x] done\n\n`<li>[x] code`")
+                        .orElseThrow())
+                .contains("<li>☐ open", "<li>☑ done", "[x] code");
+    }
+
+    @Test
     void markdownCannotContainScripts() {
         assertThat(preview("a.md", "# Title\n\n<script>alert(1)</script>\n\n[x](javascript:alert(1))")
                         .html())

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.identityprovider;
 
-import dev.anvil.model.FailureMessage;
 import dev.anvil.gateway.catalogue.Role;
 import dev.anvil.gateway.catalogue.RoleSource;
+import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.text.ParseException;
 import java.util.ArrayList;

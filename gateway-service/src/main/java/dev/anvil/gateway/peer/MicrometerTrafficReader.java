@@ -34,11 +34,12 @@ final class MicrometerTrafficReader {
         TrafficSample.Builder totals = TrafficSample.newBuilder();
         long[] durations = new long[LIMITS_MILLIS.size() + 1];
         for (Timer timer : meters.find(S3_REQUESTS).timers()) {
-            add(timer, tag(timer, "operation"), durations, totals);
+            String operation = tag(timer, "operation");
+            add(timer, operation, durations, totals);
             String status = tag(timer, "status");
             if (status.startsWith("5")) {
                 totals.setServerErrors(totals.getServerErrors() + timer.count());
-            } else if (status.startsWith("4")) {
+            } else if (status.startsWith("4") && !(status.equals("404") && readsBucketSetting(operation))) {
                 totals.setClientErrors(totals.getClientErrors() + timer.count());
             }
         }
@@ -80,15 +81,13 @@ final class MicrometerTrafficReader {
     private static void add(Timer timer, String operation, long[] durations, TrafficSample.Builder totals) {
         HistogramSnapshot snapshot = timer.takeSnapshot();
         long count = snapshot.count();
-        switch (Stream.of("Get", "Head", "List", "Delete", "Put", "Post", "Upload", "Copy", "Create", "Complete")
-                .filter(operation::startsWith)
-                .findFirst()
-                .orElse("")) {
-            case "Get", "Head" -> totals.setReads(totals.getReads() + count);
+        switch (verb(operation)) {
+            case "Get", "Head", "Describe", "Select" -> totals.setReads(totals.getReads() + count);
             case "List" -> totals.setLists(totals.getLists() + count);
-            case "Delete" -> totals.setDeletes(totals.getDeletes() + count);
-            case "" -> totals.setOthers(totals.getOthers() + count);
-            default -> totals.setWrites(totals.getWrites() + count);
+            case "Delete", "Abort" -> totals.setDeletes(totals.getDeletes() + count);
+            case "Put", "Post", "Upload", "Copy", "Create", "Begin", "Complete", "Set" ->
+                totals.setWrites(totals.getWrites() + count);
+            default -> totals.setOthers(totals.getOthers() + count);
         }
         totals.setMaxMillis(Math.max(totals.getMaxMillis(), snapshot.max(TimeUnit.MILLISECONDS)));
         long below = 0;
@@ -99,6 +98,22 @@ final class MicrometerTrafficReader {
             below = upTo;
         }
         durations[LIMITS_MILLIS.size()] += count - below;
+    }
+
+    /** S3 answers 404 for a setting that is off. The console asks for a dozen of them, and nothing has gone wrong. */
+    private static boolean readsBucketSetting(String operation) {
+        return operation.startsWith("GetBucket")
+                || operation.equals("GetPublicAccessBlock")
+                || operation.equals("GetObjectLockConfiguration");
+    }
+
+    /** Returns the first word of a name such as GetObject. */
+    private static String verb(String operation) {
+        int end = Math.min(1, operation.length());
+        while (end < operation.length() && Character.isLowerCase(operation.charAt(end))) {
+            end++;
+        }
+        return operation.substring(0, end);
     }
 
     private static int bucketIndex(double millis) {

@@ -77,6 +77,22 @@ final class TrafficReporterTest {
     }
 
     @Test
+    void browsingCountsNeitherAsWritesNorAsErrors() {
+        request("DescribeBucket", 200, 3);
+        request("GetBucketCors", 404, 3);
+        request("GetObjectLockConfiguration", 404, 3);
+        request("GetBucketPolicy", 403, 3);
+        request("AssumeRole", 200, 3);
+        tenSecondsLater();
+
+        TrafficSample sample = received.getFirst();
+        assertThat(sample.getReads()).isEqualTo(4);
+        assertThat(sample.getWrites()).isZero();
+        assertThat(sample.getOthers()).isOne();
+        assertThat(sample.getClientErrors()).isOne();
+    }
+
+    @Test
     void sampleContainsTheRequestsSinceTheLastOne() {
         request("GetObject", 200, 3);
         request("GetObject", 404, 3);

@@ -64,7 +64,8 @@ final class LifecycleExpirationHandler implements TaskHandler {
             return new TaskOutcome.Postponed(Duration.ZERO, "the lifecycle rules were changed; starting again");
         }
         return new TaskOutcome.Postponed(
-                settings.every(), "expired " + deleted + " versions and " + aborted + " uploads; continuing later");
+                settings.every(),
+                "the last run deleted " + deleted + " versions and " + aborted + " incomplete uploads");
     }
 
     /** A wrong clock could delete data too early, so the earlier of the worker's and the queue's time counts. */

@@ -37,15 +37,12 @@ public record DriveSpace(long usedBytes, long freeBytes, long diskBytes) {
                         .average()
                         .orElse(0);
                 free.merge(disk.getKey(), Math.round(part * drives.size()), Math::max);
-                if (drives.stream()
-                        .anyMatch(drive -> drive.isWritable() || drive.state().equals("read-only"))) {
-                    size.merge(
-                            disk.getKey(),
-                            drives.stream()
-                                    .mapToLong(NodeInfo.Drive::capacityBytes)
-                                    .sum(),
-                            Math::max);
-                }
+                // A drive that has failed reports no capacity, but its disk is as large as before.
+                drives.stream()
+                        .filter(drive -> drive.isWritable() || drive.state().equals("read-only"))
+                        .mapToLong(NodeInfo.Drive::capacityBytes)
+                        .average()
+                        .ifPresent(each -> size.merge(disk.getKey(), Math.round(each * drives.size()), Math::max));
             }
         }
         return new DriveSpace(used, sum(free), sum(size));

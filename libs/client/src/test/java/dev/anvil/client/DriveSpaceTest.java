@@ -23,9 +23,8 @@ class DriveSpaceTest {
                 .isEqualTo(new DriveSpace(60, DISK / 2, DISK));
         assertThat(DriveSpace.of(new TestCluster(3, 2).onOneDisk().nodes()))
                 .isEqualTo(new DriveSpace(60, DISK / 2, DISK));
-        assertThat(DriveSpace.of(new TestCluster(1, 6).onOneDisk().fail(0, 2).nodes())
-                        .freeBytes())
-                .isEqualTo(DISK / 2);
+        assertThat(DriveSpace.of(new TestCluster(1, 6).onOneDisk().fail(0, 2).nodes()))
+                .isEqualTo(new DriveSpace(60, DISK / 2, DISK));
     }
 
     @Test

@@ -57,7 +57,7 @@ final class TestCluster {
     }
 
     TestCluster fail(int node, int drive) {
-        drive(node, drive).setReadable(false).setWritable(false);
+        drive(node, drive).setReadable(false).setWritable(false).setCapacityBytes(0);
         return this;
     }
 

@@ -1,6 +1,5 @@
 package dev.anvil.membership.peer;
 
-import dev.anvil.model.FailureMessage;
 import dev.anvil.libp2p.gossip.GossipMetric;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.host.HostSettings;
@@ -9,6 +8,7 @@ import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.libp2p.hostkey.HostKeyFile;
 import dev.anvil.libp2p.transport.QuicLimits;
 import dev.anvil.membership.view.ThreadSafeNodeRoster;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.membership.NodeState;
@@ -42,7 +42,9 @@ class ClusterNetworkConfiguration {
             return new HostKeyFile(settings.keyFile()).loadOrCreate();
         } catch (IOException e) {
             throw new InvalidSettingException(
-                    "ANVIL_MEMBERSHIP_DATA", settings.data(), "cannot store the key of the member: " + FailureMessage.of(e));
+                    "ANVIL_MEMBERSHIP_DATA",
+                    settings.data(),
+                    "cannot store the key of the member: " + FailureMessage.of(e));
         }
     }
 

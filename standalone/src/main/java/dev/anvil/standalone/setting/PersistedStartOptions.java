@@ -1,9 +1,9 @@
 package dev.anvil.standalone.setting;
 
-import dev.anvil.model.FailureMessage;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.HashMap;

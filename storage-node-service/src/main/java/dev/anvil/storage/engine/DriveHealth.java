@@ -30,8 +30,8 @@ final class DriveHealth {
     /** Marks the drive as failed and returns the exception to throw. */
     StorageFailure.DriveFailed fail(String operation, Throwable cause) {
         String reason = FailureMessage.of(cause);
-        StorageFailure.DriveFailed failed =
-                new StorageFailure.DriveFailed("drive " + drive + " has failed: " + operation + " failed: " + reason, cause);
+        StorageFailure.DriveFailed failed = new StorageFailure.DriveFailed(
+                "drive " + drive + " has failed: " + operation + " failed: " + reason, cause);
         failure.compareAndSet(null, failed);
         return failed;
     }

@@ -810,6 +810,42 @@ class ConsoleIT {
     }
 
     @Test
+    void paletteListsASettingOnceAndThenAsksForTheBucket() {
+        createPlainBucket("palette-one");
+        data().post("/buckets", "name", "palette-two");
+        page.navigate("/buckets/palette-one?at=never");
+        assertThat(heading("palette-one has no snapshot or history at never")).isVisible();
+        page.navigate("/buckets/palette-none");
+        assertThat(heading("There is no bucket palette-none")).isVisible();
+        link("Go to the buckets").click();
+        assertThat(link("palette-two")).isVisible();
+
+        page.keyboard().press("Control+k");
+        page.getByRole(AriaRole.COMBOBOX).fill("lifecy");
+        Locator settings = page.locator("[data-title=Settings]").getByRole(AriaRole.OPTION);
+        assertThat(settings).hasCount(1);
+        settings.click();
+        page.keyboard().type("palette-t");
+        assertThat(settings).hasText("Lifecycle of palette-two");
+        page.keyboard().press("Enter");
+        assertThat(page).hasURL(Pattern.compile("/buckets/palette-two/settings/lifecycle$"));
+    }
+
+    @Test
+    void pageOfAUserShowsThePermissionsOfTheGroups() {
+        signIn();
+        data().post("/access/groups", "name", "editors");
+        data().post("/access/groups/editors", "action", "attach", "value", "arn:aws:iam::aws:policy/IAMReadOnlyAccess");
+        data().post("/access/groups/editors/grants", "level", "WRITE", "bucket", "articles", "folder", "drafts");
+        data().post("/access/users", "name", "editor");
+        data().post("/access/users/editor", "action", "join", "value", "editors");
+
+        page.navigate("/access/users/editor");
+        assertThat(page.locator("li", new Page.LocatorOptions().setHasText("From the group editors")))
+                .containsText(new String[] {"IAMReadOnlyAccess", "May read and write articles/drafts/"});
+    }
+
+    @Test
     void deletedFilesCanBeFoundAndRestored() {
         signIn();
         createBucket("recycled", "a.txt");

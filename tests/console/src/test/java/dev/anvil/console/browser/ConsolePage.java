@@ -116,6 +116,7 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
             }),
             page("cluster-drain", "/admin/cluster", click("Drain")),
             page("cluster-add-node", "/admin/cluster", click("Add a node")),
+            page("second-site", "/admin/replications"),
             page("tasks", "/admin/tasks"),
             page("tasks-failed", "/admin/tasks?state=dead-letter"),
             page(

@@ -89,8 +89,8 @@ class ScreenshotsIT {
 
     @Test
     void allPages() {
-        for (ColorScheme theme : List.of(ColorScheme.LIGHT, ColorScheme.DARK)) {
-            for (boolean phone : new boolean[] {false, true}) {
+        for (ColorScheme theme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
+            for (boolean phone : new boolean[] {true, false}) {
                 try (BrowserContext context = context(theme, phone)) {
                     Page page = context.newPage();
                     ConsolePage.ALL.forEach(each -> capture(each, page, theme, phone));
@@ -106,6 +106,12 @@ class ScreenshotsIT {
         page.waitForLoadState(LoadState.NETWORKIDLE);
         String file =
                 shown.name() + (phone ? "-phone-" : "-desktop-") + theme.name().toLowerCase(Locale.ROOT) + ".png";
-        page.screenshot(new Page.ScreenshotOptions().setPath(ALL_PAGES.resolve(file)));
+        // A dialog is placed in the viewport, whereas a page is of interest down to its end.
+        boolean hasDialog = page.locator("dialog[open]").count() > 0;
+        if (!hasDialog) {
+            // Otherwise the navigation, which stays in the viewport, would be drawn in the middle.
+            page.evaluate("scrollTo(0, 0)");
+        }
+        page.screenshot(new Page.ScreenshotOptions().setFullPage(!hasDialog).setPath(ALL_PAGES.resolve(file)));
     }
 }
