@@ -193,6 +193,11 @@ begin
     where slot <> nothing
     on conflict (shard_id, drive_id) do update set blob_id = excluded.blob_id;
     insert into outbox (type, subject, due) values (task_type('RECLAIM_BLOB'), p_retired::text, due);
+    -- Rounded up, so that concurrent moves seldom write this row.
+    if p_keep > p_reclaim_delay then
+        update rebalancing set old_shards_kept_until = date_bin('10 minutes', due, 'epoch') + interval '10 minutes'
+        where old_shards_kept_until is null or old_shards_kept_until < due;
+    end if;
     return 'OK';
 end $$;
 

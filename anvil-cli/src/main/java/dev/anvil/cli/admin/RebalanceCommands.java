@@ -13,7 +13,12 @@ import picocli.CommandLine.Mixin;
 final class RebalanceCommands {
     @Command(name = "status", description = "Show the progress and the expected end.", mixinStandardHelpOptions = true)
     int status(@Mixin AdminCommandMixin admin) {
-        return admin.run(AdminServiceClient::rebalancing, RebalancingProgressFormatter::of);
+        return admin.run(
+                AdminServiceClient::rebalancing,
+                rebalancing -> RebalancingProgressFormatter.of(rebalancing)
+                        + RebalancingProgressFormatter.oldShards(rebalancing)
+                                .map(note -> "\n" + note)
+                                .orElse(""));
     }
 
     @Command(

@@ -3,6 +3,7 @@ package dev.anvil.cli.connection;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.RefusalReasonTrailer;
 import io.grpc.Status;
 import java.net.URI;
 import java.nio.file.Path;
@@ -65,9 +66,10 @@ public final class ConnectionOptions {
                 .orElseGet(() -> settings().url());
     }
 
-    /** Returns a message with the address if the server was unavailable, or its port does not serve gRPC. */
+    /** Returns a message with the address if the server was not reached, or its port does not serve gRPC. */
     public static Optional<String> diagnose(CommandSpec command, Throwable failure) {
-        if (Status.fromThrowable(failure).getCode() != Status.Code.UNAVAILABLE) {
+        if (Status.fromThrowable(failure).getCode() != Status.Code.UNAVAILABLE
+                || RefusalReasonTrailer.isUnavailableBehindGateway(failure)) {
             return Optional.empty();
         }
         return in(command)

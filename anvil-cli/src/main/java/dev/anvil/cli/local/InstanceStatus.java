@@ -135,6 +135,7 @@ record InstanceStatus(
                 .row("coder", withAdvice(coder));
         if (rebalancing != null) {
             summary.row("rebalancing", RebalancingProgressFormatter.of(rebalancing));
+            RebalancingProgressFormatter.oldShards(rebalancing).ifPresent(note -> summary.row("note", note));
         }
         warnings.forEach(warning -> summary.row("WARNING", warning));
         drives.stream()

@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.net.UnknownHostException;
 import java.nio.file.FileSystemException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts exceptions to error messages that say what to do. */
@@ -17,6 +18,11 @@ public final class ErrorMessageFormatter {
             case StatusRuntimeException grpc
             when RefusalReasonTrailer.isLocked(grpc) ->
                 String.valueOf(grpc.getStatus().getDescription());
+            case StatusRuntimeException grpc
+            when RefusalReasonTrailer.isUnavailableBehindGateway(grpc) ->
+                "the gateway answers, but another part of the cluster is unavailable"
+                        + inParentheses(Objects.toString(grpc.getStatus().getDescription(), ""))
+                        + ". `anvil status` shows the nodes and drives that are down";
             case StatusRuntimeException grpc -> ofStatus(grpc.getStatus());
             case InterruptedException _ -> "interrupted";
             case FileSystemException _, UnknownHostException _ -> FailureMessage.of(failure);

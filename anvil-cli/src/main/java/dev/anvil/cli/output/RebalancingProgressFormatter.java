@@ -3,6 +3,7 @@ package dev.anvil.cli.output;
 import dev.anvil.client.Rebalancing;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Describes the progress of the rebalancing in one line. */
 public final class RebalancingProgressFormatter {
@@ -25,6 +26,15 @@ public final class RebalancingProgressFormatter {
                 ? text
                 : text + "; blobs that could not be moved: " + rebalancing.failedBlobs()
                         + " (see the log of the workers)";
+    }
+
+    /** Explains why more space is used after shards have moved. */
+    public static Optional<String> oldShards(Rebalancing rebalancing) {
+        return rebalancing.oldShardsKeptSeconds() == 0
+                ? Optional.empty()
+                : Optional.of("the used space includes the old copies of moved shards for about "
+                        + HumanReadableText.about(Duration.ofSeconds(rebalancing.oldShardsKeptSeconds()))
+                        + " more, because backups of the catalogue refer to them (ANVIL_KEEP_MOVED_SHARDS)");
     }
 
     private static String idle(Rebalancing rebalancing) {

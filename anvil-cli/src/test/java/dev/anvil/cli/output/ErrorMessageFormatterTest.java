@@ -2,6 +2,7 @@ package dev.anvil.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Metadata;
 import io.grpc.Status;
 import java.nio.file.NoSuchFileException;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,18 @@ class ErrorMessageFormatterTest {
         assertThat(ErrorMessageFormatter.of(status.asRuntimeException()))
                 .contains("does not support gRPC", "50051")
                 .doesNotContain("<Error>");
+    }
+
+    @Test
+    void addressIsSuspectedOnlyIfTheGatewayHasNotAnswered() {
+        Status status = Status.UNAVAILABLE.withDescription("io exception");
+        Metadata trailers = new Metadata();
+        trailers.put(Metadata.Key.of("anvil-reason", Metadata.ASCII_STRING_MARSHALLER), "CATALOGUE_AWAY");
+
+        assertThat(ErrorMessageFormatter.of(status.asRuntimeException())).contains("--endpoint");
+        assertThat(ErrorMessageFormatter.of(status.asRuntimeException(trailers)))
+                .contains("the gateway answers")
+                .doesNotContain("--endpoint");
     }
 
     @Test

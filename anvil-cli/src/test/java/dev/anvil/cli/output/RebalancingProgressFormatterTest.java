@@ -22,8 +22,18 @@ class RebalancingProgressFormatterTest {
                         "idle; the last pass began [0-9]+ \\w+ ago and moved 1.0 GiB; blobs that could not be moved: 3.*");
     }
 
+    @Test
+    void explainsTheUsedSpaceWhileOldShardsAreKept() {
+        assertThat(RebalancingProgressFormatter.oldShards(new Rebalancing(Rebalancing.State.IDLE, 0, 0, 0, 0, "", 0)))
+                .isEmpty();
+        assertThat(RebalancingProgressFormatter.oldShards(
+                                new Rebalancing(Rebalancing.State.IDLE, 0, 0, 0, 0, "", 72_000))
+                        .orElseThrow())
+                .contains("old copies of moved shards for about 20 h more");
+    }
+
     private static String text(Rebalancing.State state, long remaining, long seconds, long failed) {
         return RebalancingProgressFormatter.of(
-                new Rebalancing(state, 1L << 30, remaining, seconds, failed, "2026-01-01T00:00:00Z"));
+                new Rebalancing(state, 1L << 30, remaining, seconds, failed, "2026-01-01T00:00:00Z", 0));
     }
 }

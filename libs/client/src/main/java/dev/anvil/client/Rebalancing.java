@@ -12,9 +12,16 @@ import java.time.temporal.ChronoUnit;
  * @param remainingSeconds the expected time until the end; 0 if it is not known
  * @param failedBlobs the blobs that could not be moved, which the next pass tries again
  * @param started the start of the pass; empty if there was none
+ * @param oldShardsKeptSeconds how much longer replaced shards count as used space; 0 if there are none
  */
 public record Rebalancing(
-        State state, long movedBytes, long remainingBytes, long remainingSeconds, long failedBlobs, String started) {
+        State state,
+        long movedBytes,
+        long remainingBytes,
+        long remainingSeconds,
+        long failedBlobs,
+        String started,
+        long oldShardsKeptSeconds) {
     /** What the rebalancing does at the moment. */
     public enum State {
         IDLE,
@@ -43,7 +50,8 @@ public record Rebalancing(
                         ? ""
                         : Instant.ofEpochMilli(message.getStartedMillis())
                                 .truncatedTo(ChronoUnit.SECONDS)
-                                .toString());
+                                .toString(),
+                message.getOldShardsKeptSeconds());
     }
 
     public long totalBytes() {

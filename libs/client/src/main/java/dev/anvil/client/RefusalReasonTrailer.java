@@ -1,6 +1,7 @@
 package dev.anvil.client;
 
 import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
 /** The reason that servers add to the status of a refused call. */
@@ -13,6 +14,14 @@ public final class RefusalReasonTrailer {
     /** Returns whether object lock or a locked snapshot has refused the call. No further permission would help then. */
     public static boolean isLocked(StatusRuntimeException failure) {
         return reasonOf(failure).equals("OBJECT_LOCKED");
+    }
+
+    /** Returns whether the gateway was reached, and has answered that a service or a drive is unavailable. */
+    public static boolean isUnavailableBehindGateway(Throwable failure) {
+        Metadata trailers = Status.trailersFromThrowable(failure);
+        return Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE
+                && trailers != null
+                && trailers.containsKey(REASON);
     }
 
     /** Returns the reason, such as {@code NO_SUCH_KEY}, or an empty text. */

@@ -37,6 +37,7 @@ public final class RebalancingPassStore {
      * The running pass, or else the last one.
      *
      * @param remainingBytes assumes that ranges that were not examined yet are like the others
+     * @param oldShardsKeptFor how much longer shards that were replaced in any pass or drain stay on their drives
      */
     public record Pass(
             long number,
@@ -46,7 +47,8 @@ public final class RebalancingPassStore {
             long remainingBytes,
             long bytesPerSecond,
             long failedBlobs,
-            Optional<Instant> started) {
+            Optional<Instant> started,
+            Duration oldShardsKeptFor) {
         public Optional<Duration> remainingTime() {
             return state == State.MOVING && bytesPerSecond > 0
                     ? Optional.of(Duration.ofSeconds(Math.ceilDiv(remainingBytes, bytesPerSecond)))
@@ -109,7 +111,9 @@ public final class RebalancingPassStore {
 
     public Pass current() {
         return database.statement(jdbc -> jdbc.sql("""
-                        select pass, paused, started, sums.* from rebalancing, (
+                        select pass, paused, started, sums.*,
+                            greatest(0, extract(epoch from old_shards_kept_until - now()))::bigint as kept_seconds
+                        from rebalancing, (
                             select coalesce(array_agg(number order by number) filter (where not finished), '{}')
                                     as open,
                                 sum(moved_bytes)::bigint as moved,
@@ -148,6 +152,7 @@ public final class RebalancingPassStore {
                 row.getLong("speed"),
                 row.getLong("failed"),
                 Optional.ofNullable(row.getObject("started", OffsetDateTime.class))
-                        .map(OffsetDateTime::toInstant));
+                        .map(OffsetDateTime::toInstant),
+                Duration.ofSeconds(row.getLong("kept_seconds")));
     }
 }

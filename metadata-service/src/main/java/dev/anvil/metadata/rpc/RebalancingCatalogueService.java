@@ -99,6 +99,7 @@ final class RebalancingCatalogueService extends UnaryGrpcService {
                 .setMovedBytes(pass.movedBytes())
                 .setRemainingBytes(pass.remainingBytes())
                 .setFailedBlobs(pass.failedBlobs())
+                .setOldShardsKeptSeconds(pass.oldShardsKeptFor().toSeconds())
                 .setStartedMillis(pass.started().map(Instant::toEpochMilli).orElse(0L));
         pass.remainingTime().ifPresent(time -> status.setRemainingSeconds(time.toSeconds()));
         return status.build();

@@ -78,6 +78,7 @@ class RebalancingIT {
         assertThat(retired.layout().shards())
                 .isEqualTo(Map.of(1, blob.shards().get(1), 4, blob.shards().get(4)));
         assertThat(retired.reclaimableIn()).isBetween(DAY.minusMinutes(5), DAY);
+        assertThat(passes.current().oldShardsKeptFor()).isBetween(DAY.minusMinutes(5), DAY.plusMinutes(10));
         assertThat(garbage(blob)).isEmpty();
         assertThat(garbage(replacements)).isEmpty();
 

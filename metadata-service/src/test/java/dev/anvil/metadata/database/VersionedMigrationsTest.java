@@ -49,7 +49,8 @@ class VersionedMigrationsTest {
                     "64e430cd1f0d72b0d4890f2426bc31b0322bbca811da04c574c308b7e64a9599"),
             entry(
                     "regional/V10__recent_requests.sql",
-                    "77ce46f1a6409604d9fd68641d54610b28de86413e4b4d023124f03fac16f862"));
+                    "77ce46f1a6409604d9fd68641d54610b28de86413e4b4d023124f03fac16f862"),
+            entry("regional/V12__old_shards.sql", "58e493005cd3cb000e087e6cb3379a5a165caede6d3ded873faac13d3c0ccd5b"));
 
     @Test
     void noMigrationWasEdited() throws IOException {

@@ -4,6 +4,7 @@ import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.join.InvitationKey.Sender;
+import dev.anvil.standalone.join.PortProbe.UdpResult;
 import dev.anvil.standalone.join.rpc.JoinClient;
 import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.UpSettings;
@@ -29,7 +30,7 @@ public final class ClusterJoinProcedure {
         this.settings = settings;
     }
 
-    /** Fails if a firewall blocks a port of the inviting node. */
+    /** Fails if a port of the inviting node cannot be used from this machine. */
     public void requireReachableNode() {
         List<String> blocked = new ArrayList<>();
         for (int port : new int[] {token.apiPort(), token.s3Port()}) {
@@ -37,8 +38,14 @@ public final class ClusterJoinProcedure {
                 blocked.add(port + "/tcp");
             }
         }
-        if (!PortProbe.answersQuic(token.host(), token.clusterPort())) {
-            blocked.add(token.clusterPort() + "/udp");
+        switch (PortProbe.probeQuic(token.host(), token.clusterPort())) {
+            case UdpResult.Answered _ -> {}
+            case UdpResult.NoAnswer _ -> blocked.add(token.clusterPort() + "/udp");
+            case UdpResult.AnsweredFrom(String other) ->
+                throw new ClientFailure(token.host() + " answers at port " + token.clusterPort()
+                        + "/udp from its other address " + other + ", and nodes ignore such answers. Restart that node"
+                        + " with `anvil up --network " + other + "` (or ANVIL_NETWORK=" + other
+                        + "), and create a new invitation");
         }
         if (!blocked.isEmpty()) {
             throw new ClientFailure("this machine does not reach " + token.host() + " at " + String.join(", ", blocked)

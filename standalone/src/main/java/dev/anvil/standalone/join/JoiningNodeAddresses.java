@@ -2,6 +2,7 @@ package dev.anvil.standalone.join;
 
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.standalone.join.PortProbe.UdpResult;
 import dev.anvil.standalone.setting.UpSettings;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -55,8 +56,11 @@ record JoiningNodeAddresses(String host, int apiPort, int s3Port, int clusterPor
                 ports.add(port + "/tcp");
             }
         }
-        if (!PortProbe.answersUdp(host, clusterPort, greeting)) {
-            ports.add(clusterPort + "/udp");
+        switch (PortProbe.probeUdp(host, clusterPort, greeting)) {
+            case UdpResult.Answered _ -> {}
+            case UdpResult.NoAnswer _ -> ports.add(clusterPort + "/udp");
+            case UdpResult.AnsweredFrom(String other) ->
+                ports.add(clusterPort + "/udp (which is open, but answers from the address " + other + ")");
         }
         return ports;
     }

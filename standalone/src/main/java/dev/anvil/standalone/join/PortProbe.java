@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Checks whether firewalls let connections to the ports of another machine pass. */
 final class PortProbe {
@@ -27,6 +27,20 @@ final class PortProbe {
     private static final int QUIC_UNKNOWN_VERSION = 0x1a2a3a4a;
 
     private static final int QUIC_ID_BYTES = 8;
+
+    /** The result of sending datagrams to a port. */
+    sealed interface UdpResult {
+        /** The address itself has answered. */
+        record Answered() implements UdpResult {}
+
+        /**
+         * A socket that listens on all addresses answers from the one of the route back. QUIC ignores such packets.
+         */
+        record AnsweredFrom(String otherAddress) implements UdpResult {}
+
+        /** Nothing listens on the port, or a firewall blocks it. */
+        record NoAnswer() implements UdpResult {}
+    }
 
     private PortProbe() {}
 
@@ -50,14 +64,13 @@ final class PortProbe {
         }
     }
 
-    static boolean answersUdp(String host, int port, byte[] greeting) {
-        return answer(host, port, greeting)
-                .filter(answer -> Arrays.equals(answer, greeting))
-                .isPresent();
+    /** Checks that {@link PortProbeListener} returns the greeting. */
+    static UdpResult probeUdp(String host, int port, byte[] greeting) {
+        return exchange(host, port, greeting, answer -> Arrays.equals(answer, greeting));
     }
 
-    /** Returns whether a QUIC server answers. */
-    static boolean answersQuic(String host, int port) {
+    /** Checks that a QUIC server answers. */
+    static UdpResult probeQuic(String host, int port) {
         byte[] packet = ByteBuffer.allocate(QUIC_BYTES)
                 .put(QUIC_LONG_HEADER)
                 .putInt(QUIC_UNKNOWN_VERSION)
@@ -66,26 +79,32 @@ final class PortProbe {
                 .put((byte) QUIC_ID_BYTES)
                 .putLong(System.nanoTime())
                 .array();
-        return answer(host, port, packet).isPresent();
+        return exchange(host, port, packet, _ -> true);
     }
 
-    private static Optional<byte[]> answer(String host, int port, byte[] packet) {
+    private static UdpResult exchange(String host, int port, byte[] packet, Predicate<byte[]> isExpected) {
+        // A connected socket would not receive answers from other addresses.
         try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getByName(host), port));
+            InetAddress address = InetAddress.getByName(host);
             socket.setSoTimeout(TIMEOUT_MILLIS / DATAGRAMS);
             for (int i = 0; i < DATAGRAMS; i++) {
-                socket.send(new DatagramPacket(packet, packet.length));
+                socket.send(new DatagramPacket(packet, packet.length, address, port));
                 DatagramPacket answer = new DatagramPacket(new byte[QUIC_BYTES], QUIC_BYTES);
                 try {
                     socket.receive(answer);
-                    return Optional.of(Arrays.copyOf(answer.getData(), answer.getLength()));
                 } catch (SocketTimeoutException _) {
                     // The packet or its answer was lost.
+                    continue;
+                }
+                if (isExpected.test(Arrays.copyOf(answer.getData(), answer.getLength()))) {
+                    return answer.getAddress().equals(address)
+                            ? new UdpResult.Answered()
+                            : new UdpResult.AnsweredFrom(answer.getAddress().getHostAddress());
                 }
             }
         } catch (IOException _) {
-            // Nothing listens on the port, or a firewall refuses the packets.
+            // There is no route, or the firewall of this machine refuses the packets.
         }
-        return Optional.empty();
+        return new UdpResult.NoAnswer();
     }
 }

@@ -45,8 +45,6 @@ public record ReadyMessage(
             return;
         }
         InitialTenantCreator.InitialAccessKey key = accessKey.get();
-        String anvil = InvokedCommandName.asTyped();
-        String data = settings.folder().toString();
         out.printf(
                 """
 
@@ -63,10 +61,7 @@ public record ReadyMessage(
                   environment file        %s
 
                 Try in another terminal:
-                  %s bucket create first --data %s
-                  echo hello | %s cp - s3://first/hello --data %s
-                  (set -a; . %s; aws --endpoint-url $ANVIL_S3_ENDPOINT s3 ls s3://first)
-
+                %s
                 """,
                 console.map(link -> showSecret ? link + "  (signs you in once, within 15 minutes)" : link)
                         .orElseGet(() -> settings.consoleUrl()
@@ -83,11 +78,23 @@ public record ReadyMessage(
                 settings.cluster().listen(),
                 settings.managementUrl(),
                 settings.folder().env(),
-                anvil,
-                data,
-                anvil,
-                data,
-                settings.folder().env());
+                suggestions().indent(2));
         out.flush();
+    }
+
+    /** A node that is added to a cluster serves the buckets that exist already. */
+    private String suggestions() {
+        String commands = settings.cluster().bootstrap().isEmpty() ? """
+                  %1$s bucket create first --data %2$s
+                  echo hello | %1$s cp - s3://first/hello --data %2$s
+                  (set -a; . %3$s; aws --endpoint-url $ANVIL_S3_ENDPOINT s3 ls s3://first)
+                  """ : """
+                  %1$s status --data %2$s
+                  %1$s ls --data %2$s
+                  """;
+        return commands.formatted(
+                InvokedCommandName.asTyped(),
+                settings.folder(),
+                settings.folder().env());
     }
 }

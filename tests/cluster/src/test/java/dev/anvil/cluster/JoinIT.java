@@ -33,7 +33,10 @@ class JoinIT {
         command.add(Repository.anvil());
         command.addAll(List.of(arguments));
         command.addAll(List.of("--data", data(machine)));
-        return new Tool(Repository.root(), Map.of("ANVIL_JAVA_OPTS", JAVA_OPTS)).run(command);
+        return new Tool(
+                        Repository.root(),
+                        Map.of("ANVIL_JAVA_OPTS", JAVA_OPTS, "ANVIL_NODE_NAME", machine == 0 ? "first" : "second"))
+                .run(command);
     }
 
     private String data(int machine) {
@@ -68,7 +71,8 @@ class JoinIT {
                 assertThat(anvil(machines, 1, "join", invitation.group(1))
                                 .succeeded()
                                 .output())
-                        .contains("uses the database through " + machines.address(0));
+                        .contains("uses the database through " + machines.address(0), " ls --data ")
+                        .doesNotContain("bucket create");
                 assertThat(anvil(machines, 1, "join", invitation.group(1)).output())
                         .contains("already contains a node");
                 anvil(machines, 1, "object", "get", "shared/object", copy.toString())
@@ -80,7 +84,14 @@ class JoinIT {
                         .succeeded();
                 assertThat(copy).hasSameBinaryContentAs(object);
 
+                Tool.Outcome drain = anvil(machines, 0, "admin", "nodes", "drain", "second", "--wait");
+                assertThat(drain.output()).contains("cannot finish", "8+4 need 12 drives", "add 6 drives");
+                assertThat(drain.status()).isEqualTo(1);
+
                 anvil(machines, 0, "down").succeeded();
+                assertThat(anvil(machines, 1, "ls", "shared").output())
+                        .contains("the gateway answers")
+                        .doesNotContain("--endpoint");
                 Tool.Outcome alone = anvil(machines, 1, "status");
                 assertThat(alone.output()).contains("refusing requests: the metadata service");
                 assertThat(alone.status()).isEqualTo(1);

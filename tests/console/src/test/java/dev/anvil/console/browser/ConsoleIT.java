@@ -961,12 +961,7 @@ class ConsoleIT {
         List<String> keys = IntStream.range(100, 220).mapToObj(i -> i + ".txt").toList();
         createPlainBucket("cleared", keys.toArray(String[]::new)).delete("cleared", keys);
         // The upkeep would do this within half a minute.
-        PostgresUrl url = PostgresUrl.parse("REGIONAL_DATABASE_URL", store.value("REGIONAL_DATABASE_URL"));
-        try (Connection connection = DriverManager.getConnection(url.jdbcUrl(), url.user(), url.password());
-                Statement statement = connection.createStatement()) {
-            statement.execute(
-                    "begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
-        }
+        execute("begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
 
         page.reload();
         assertThat(page.getByText("120 files were deleted or overwritten")).isVisible();
@@ -1308,6 +1303,7 @@ class ConsoleIT {
         link("Cluster").first().click();
         click("Add a node");
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Other machines cannot reach this node");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("anvil join TOKEN");
         page.keyboard().press("Escape");
         click("Drain");
         Locator dialog = page.getByRole(AriaRole.DIALOG);
@@ -1315,6 +1311,14 @@ class ConsoleIT {
         assertThat(dialog).containsText("No other node has a drive that takes shards");
         assertThat(dialog.getByText("Drain", new Locator.GetByTextOptions().setExact(true)))
                 .isDisabled();
+    }
+
+    private static void execute(String sql) throws SQLException {
+        PostgresUrl url = PostgresUrl.parse("REGIONAL_DATABASE_URL", store.value("REGIONAL_DATABASE_URL"));
+        try (Connection connection = DriverManager.getConnection(url.jdbcUrl(), url.user(), url.password());
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
     }
 
     /** The reserve is not free, and other programs write to the disk meanwhile. */
@@ -1326,12 +1330,14 @@ class ConsoleIT {
     }
 
     @Test
-    void administratorResumesTheRebalancing() {
+    void administratorResumesTheRebalancing() throws SQLException {
+        execute("update rebalancing set old_shards_kept_until = now() + interval '2 days'");
         try (GatewayConnection server = store.api()) {
             var _ = server.administration().pauseRebalancing(true);
             signIn();
             page.navigate("/admin/cluster");
             assertThat(page.getByText("Rebalancing is paused")).isVisible();
+            assertThat(page.locator("#rebalancing")).containsText("The used space includes the old copies");
             assertAccessible();
             click("Resume");
             assertThat(page.getByText("Rebalancing was resumed")).isVisible();
