@@ -1,18 +1,39 @@
 # The images of Anvil, built by deploy/images/build. Target anvil: all services in one process, with PostgreSQL and the command
 # anvil. Target service: the SERVICE gateway-service, metadata-service, storage-node-service, membership-service,
-# gc-worker-service or console-service. RELEASE is the folder that `anvil package` creates for all packages.
+# gc-worker-service or console-service. RELEASE is the folder that `anvil package` creates for all packages, and
+# target/images contains its libraries, divided into layers.
 
+# The images contain only a few files of this one, which must be a Debian or an Ubuntu.
 ARG BASE=docker.io/library/debian:13-slim
 
-FROM ${BASE} AS runtime
-ARG RELEASE
-COPY ${RELEASE}/runtime /opt/java
-ENV PATH=/opt/java/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-COPY deploy/images/jvm-options /app/jvm-options
+# ---- The layers of all images ----------------------------------------------------------------------------------------
+
+FROM ${BASE} AS system-files
+COPY deploy/images/copy-programs /copy-programs
 # PostgreSQL needs a user with a name. Data is written only to volumes and to /tmp, so the root file system can be
 # read-only. A new volume gets the owner of the folder that it is mounted on, so the folders are created here.
-RUN echo 'anvil:x:10001:10001:anvil:/tmp:/usr/sbin/nologin' >> /etc/passwd \
-    && mkdir -p /data /drives/1 && chown -R 10001:10001 /data /drives
+RUN bash /copy-programs /system libc.so.6 libdl.so.2 libm.so.6 libpthread.so.0 librt.so.1 libstdc++.so.6 libz.so.1 \
+    && cd /system \
+    && mkdir -p etc tmp data drives/1 usr/bin usr/lib/locale \
+    && for link in bin lib lib64; do if [ -L /$link ]; then cp -P /$link .; fi; done \
+    && cp -r /usr/lib/locale/C.utf8 usr/lib/locale/ \
+    && cp -r /usr/share/common-licenses usr/share/ \
+    && cp /etc/os-release /etc/debian_version etc/ \
+    && printf '%s\n' root:x:0:0:root:/:/sbin/nologin anvil:x:10001:10001:anvil:/tmp:/sbin/nologin > etc/passwd \
+    && printf '%s\n' root:x:0: anvil:x:10001: > etc/group \
+    && echo 'hosts: files dns' > etc/nsswitch.conf \
+    && chmod 1777 tmp && chown -R 10001:10001 data drives
+
+FROM scratch AS runtime
+ARG RELEASE
+COPY --from=system-files /system /
+COPY ${RELEASE}/runtime /opt/java
+
+FROM runtime AS shared
+COPY target/images/shared /app
+COPY deploy/images/jvm-options /app/jvm-options
+# Without a locale, Java cannot read arguments and file names that are not ASCII.
+ENV PATH=/opt/java/bin:/usr/local/bin:/usr/bin LANG=C.UTF-8
 WORKDIR /tmp
 ARG VERSION=0.1.0
 ARG REVISION=unknown
@@ -23,42 +44,38 @@ LABEL org.opencontainers.image.description="Anvil, the S3-compatible object stor
 
 # ---- One service -----------------------------------------------------------------------------------------------------
 
-FROM runtime AS unpacked
-ARG SERVICE
-COPY ${SERVICE}/target/${SERVICE}.jar /unpacked/service.jar
-# The jar is unpacked, because nested jars slow every start down by a second. The libraries are a separate layer,
-# because they seldom change.
-RUN java -Djarmode=tools -jar /unpacked/service.jar extract --destination /unpacked/app \
-    && mv /unpacked/app/service.jar /unpacked/service-own.jar
-
-FROM runtime AS service
+FROM shared AS service
 ARG SERVICE
 LABEL org.opencontainers.image.title="anvil ${SERVICE}"
-COPY --from=unpacked /unpacked/app/lib /app/lib
-COPY --from=unpacked /unpacked/service-own.jar /app/service.jar
+COPY target/images/${SERVICE} /app
 USER 10001:10001
 # Set this argument if the service uses another management port.
 ARG MANAGEMENT_PORT=20052
 ENV HEALTH_URL=http://127.0.0.1:${MANAGEMENT_PORT}/actuator/health/readiness
-HEALTHCHECK --interval=15s --timeout=10s --start-period=3m CMD ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto", "-cp", "/app/service.jar", "dev.anvil.runtime.health.ReadinessProbeCommand"]
+HEALTHCHECK --interval=15s --timeout=10s --start-period=3m CMD ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-cp", "/app/service.jar", "dev.anvil.runtime.health.ReadinessProbeCommand"]
 # The Vector API is only used if ISA-L does not work on this machine.
 ENTRYPOINT ["java", "@/app/jvm-options", "--add-modules=jdk.incubator.vector", "-jar", "/app/service.jar"]
 
 # ---- All services ----------------------------------------------------------------------------------------------------
 
-FROM runtime AS all
+FROM ${BASE} AS tool-files
+COPY deploy/images/copy-programs /copy-programs
+RUN command -v curl > /dev/null || { apt-get update && apt-get install -y --no-install-recommends curl; }
+# The programs that Anvil and PostgreSQL start, curl for health checks that were written for MinIO's image, and a few for
+# `docker exec`.
+RUN bash /copy-programs /tools sh bash du getconf locale setsid tail timeout true unshare curl \
+    cat chmod chown cp df dirname env grep head id ls mkdir mv rm sed seq sleep tar wc
+
+FROM shared AS all
 ARG RELEASE
-# Health checks that were written for MinIO's image use curl.
-RUN command -v curl > /dev/null \
-    || { apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*; }
+COPY --from=tool-files /tools /
 COPY ${RELEASE}/postgresql /app/postgresql
-COPY ${RELEASE}/app/lib /app/lib
-COPY ${RELEASE}/app/standalone.jar /app/service.jar
+COPY target/images/anvil /app
 COPY --chmod=755 deploy/images/anvil /usr/local/bin/anvil
 COPY --chmod=755 deploy/images/mc /usr/local/bin/mc
 USER 10001:10001
 
-# Creates the AOT caches of the JVM for the services and the console.
+# Creates the AOT cache of the JVM. That of the console is not used: it has 100 MB, and S3 does not wait for the console.
 FROM all AS trained
 ARG RELEASE
 COPY ${RELEASE}/app/benchmarks.jar /tmp/benchmarks.jar
@@ -69,7 +86,7 @@ RUN HOME=/tmp /tmp/training-run /tmp/service.aot /tmp/data /app/service.jar /tmp
 # Runs a node by default, which also accepts the variables of MinIO. For other commands: docker exec CONTAINER anvil status.
 FROM all AS anvil
 LABEL org.opencontainers.image.title="anvil"
-COPY --from=trained /tmp/service.aot /tmp/console.aot /app/
+COPY --from=trained /tmp/service.aot /app/
 ENV ANVIL_DATA=/data HTTP_BIND_ADDR=0.0.0.0:9000 GRPC_BIND_ADDR=0.0.0.0:50051 CONSOLE_BIND_ADDR=0.0.0.0:9001 \
     HEALTH_URL=http://127.0.0.1:20052/actuator/health/readiness
 HEALTHCHECK --interval=15s --timeout=10s --start-period=3m CMD curl -fsS -o /dev/null "$HEALTH_URL"

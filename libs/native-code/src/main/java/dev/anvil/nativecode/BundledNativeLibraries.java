@@ -10,6 +10,8 @@ import java.util.Locale;
 /**
  * The result of loading native libraries from a jar. They are unpacked into a folder that only this user can write to
  * (createTempDirectory guarantees it) and then loaded. The folder is removed at once, since Linux keeps mapped files.
+ * If the system property {@code anvil.native-libraries} names a folder, they are loaded from it instead, so that the
+ * temporary folder may be mounted with {@code noexec}.
  *
  * @param reason why the libraries were not loaded, as a clause
  */
@@ -25,6 +27,11 @@ public record BundledNativeLibraries(boolean isLoaded, String reason) {
     public static BundledNativeLibraries load(Class<?> owner, List<String> files, String name, String requirement) {
         String resourceFolder = "/META-INF/native/" + platform() + "/";
         try {
+            String installed = System.getProperty("anvil.native-libraries");
+            if (installed != null) {
+                files.forEach(file -> System.load(Path.of(installed, file).toString()));
+                return new BundledNativeLibraries(true, "");
+            }
             Path folder = Files.createTempDirectory("anvil-native-");
             try {
                 for (String file : files) {

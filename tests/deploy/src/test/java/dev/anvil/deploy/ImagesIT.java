@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Builds the image of all services from {@code target/release} and runs it in place of MinIO's, with a read-only file
- * system and without privileges. Requires podman, buildah and a base image, and is disabled by default:
+ * Builds the images from {@code target/release} and runs them, with a read-only file system and without privileges.
+ * Requires podman, buildah and a base image, and is disabled by default:
  * {@code -Danvil.images=true}. BASE, BUILD_OPTIONS and PODMAN_OPTIONS can be set in the environment.
  */
 @EnabledIfSystemProperty(named = "anvil.images", matches = "true")
@@ -24,10 +24,38 @@ class ImagesIT {
     private static final String CONTAINER = "anvil-images-it";
     private static final String NETWORK = "anvil-images-it";
 
+    private static final List<String> SERVICES =
+            List.of("membership", "metadata", "storage-node", "gateway", "gc-worker", "console");
+
+    private static final String KEY_ID = "ABCDEFGHIJKLMNOPQRST";
+    private static final String SECRET_KEY = "abcdefghijklmnopqrstabcdefghijklmnopqrst";
+    private static final String SERVICE_VARIABLES = """
+            REGION=us-east-1
+            ANVIL_CLUSTER_SECRET=these containers share this secret
+            JWT_SECRET=%1$s
+            ANVIL_SECRET_ENCRYPTION_KEY=%1$s
+            ANVIL_ADMIN_CLIENT_ID=%2$s
+            ANVIL_ADMIN_CLIENT_SECRET=%3$s
+            GLOBAL_DATABASE_URL=postgres://anvil:unused@127.0.0.1:5432/anvil_global
+            REGIONAL_DATABASE_URL=postgres://anvil:unused@127.0.0.1:5432/anvil_regional
+            MEMBERSHIP_ADDRS=localhost:50081
+            METADATA_ADDRS=localhost:50061
+            ENABLE_MDNS=false
+            ANVIL_MEMBERSHIP_DATA=/data
+            ANVIL_STORAGE_DRIVES=/drives/1
+            ANVIL_CONSOLE_S3_ENDPOINT=http://127.0.0.1:9000
+            ANVIL_CONSOLE_API_ENDPOINT=http://127.0.0.1:50051
+            JDK_JAVA_OPTIONS=-Xmx384m -XX:TieredStopAtLevel=1
+            """.formatted("0123456789abcdef".repeat(4), KEY_ID, SECRET_KEY);
+
+    /** Docker mounts a tmpfs with noexec, and podman only on request. */
+    private static final List<String> RESTRICTIONS =
+            List.of("--read-only", "--tmpfs=/tmp:noexec", "--cap-drop=ALL", "--security-opt=no-new-privileges");
+
     @BeforeAll
-    static void buildImage() throws Exception {
+    static void buildImages() throws Exception {
         Commands.run(
-                Map.of("TOOL", "buildah", "ONLY", "anvil"),
+                Map.of("TOOL", "buildah"),
                 DeployFolder.root().resolve("images/build").toString(),
                 "localhost/anvil",
                 "it");
@@ -49,17 +77,10 @@ class ImagesIT {
                         "--version"))
                 .contains("anvil ");
         podman("rm", "-f", "-v", CONTAINER);
-        podman(
-                "run",
-                "-d",
-                "--name",
+        start(
                 CONTAINER,
                 "--net=none",
                 "--init",
-                "--read-only",
-                "--tmpfs=/tmp",
-                "--cap-drop=ALL",
-                "--security-opt=no-new-privileges",
                 "--volume=/data",
                 "--env=MINIO_ROOT_USER=minioadmin",
                 "--env=MINIO_ROOT_PASSWORD=minio-secret",
@@ -76,10 +97,59 @@ class ImagesIT {
                     .contains("AWS_ACCESS_KEY_ID=minioadmin", "AWS_SECRET_ACCESS_KEY=minio-secret");
             inContainer("mc ready local && echo hello | anvil object put - photos/hello");
             assertThat(inContainer("anvil object get photos/hello -")).contains("hello");
+            assertThat(inContainer("echo hello | anvil object put - photos/$(printf '\\303\\244') && anvil ls photos"))
+                    .contains("ä");
+            assertThat(inContainer("anvil status")).containsPattern("coder +isa-l");
+            await(CONTAINER, "curl -fsS -o /dev/null http://127.0.0.1:9001/sign-in");
+            assertThat(logs(CONTAINER)).doesNotContain("not found", "is not restarted");
             // Without systemd podman does not execute health checks.
             podman("healthcheck", "run", CONTAINER);
         } finally {
             podman("rm", "-f", "-v", CONTAINER);
+        }
+    }
+
+    @Test
+    void imagesAreSmallAndShareTheirLowerLayers() throws Exception {
+        List<String> shared = layers(IMAGE).subList(0, 2);
+        assertThat(megabytes(IMAGE)).isLessThan(700);
+        for (String service : SERVICES) {
+            assertThat(layers(imageOf(service))).as(service).hasSize(3).startsWith(shared.toArray(String[]::new));
+            assertThat(megabytes(imageOf(service))).as(service).isLessThan(350);
+        }
+    }
+
+    /** The containers share the network of the first one, which runs PostgreSQL and the client. */
+    @Test
+    void imagesOfTheServicesFormAStore() throws Exception {
+        String database = CONTAINER + "-database";
+        try {
+            start(database, "--net=none", "--entrypoint=sh", IMAGE, "-ec", """
+                    PATH=/app/postgresql/bin:$PATH PGDATA=/data/postgresql
+                    export PGDATA
+                    initdb --username=anvil --encoding=UTF8 --no-locale --no-sync
+                    printf 'create database %s;\\n' anvil_global anvil_regional | postgres --single postgres
+                    exec postgres""");
+            for (String service : SERVICES) {
+                List<String> arguments = new ArrayList<>(List.of("--net=container:" + database));
+                SERVICE_VARIABLES.lines().forEach(variable -> arguments.add("--env=" + variable));
+                arguments.addAll(List.of("--volume=/data", "--volume=/drives/1", imageOf(service)));
+                start(CONTAINER + "-" + service, arguments.toArray(String[]::new));
+            }
+            for (int port : new int[] {20052, 20062, 20072, 20082, 20092, 9001}) {
+                await(database, "curl -fsS http://127.0.0.1:" + port + "/actuator/health/readiness");
+            }
+            for (String service : SERVICES) {
+                podman("healthcheck", "run", CONTAINER + "-" + service);
+                assertThat(podman("top", CONTAINER + "-" + service, "huser")).contains("10001");
+            }
+            assertThat(exec(database, """
+                            export ANVIL_ENDPOINT=http://127.0.0.1:50051 AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s
+                            unset ANVIL_DATA
+                            anvil bucket create photos && seq 100000 | anvil object put - photos/numbers \\
+                                && anvil object get photos/numbers - | tail -1""".formatted(KEY_ID, SECRET_KEY))).contains("100000");
+        } finally {
+            podman("rm", "-f", "-v", "--depend", "--time=0", database);
         }
     }
 
@@ -107,6 +177,29 @@ class ImagesIT {
         }
     }
 
+    private static String imageOf(String service) {
+        return "localhost/anvil/" + service + "-service:it";
+    }
+
+    private static List<String> layers(String image) throws IOException, InterruptedException {
+        return List.of(podman("image", "inspect", "--format={{range .RootFS.Layers}}{{.}} {{end}}", image)
+                .strip()
+                .split(" "));
+    }
+
+    private static long megabytes(String image) throws IOException, InterruptedException {
+        return Long.parseLong(
+                        podman("image", "inspect", "--format={{.Size}}", image).strip())
+                / 1_000_000;
+    }
+
+    private static void start(String container, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("run", "-d", "--name=" + container));
+        command.addAll(RESTRICTIONS);
+        command.addAll(Arrays.asList(arguments));
+        podman(command.toArray(String[]::new));
+    }
+
     private static String nodeName(int number) {
         return CONTAINER + "-" + number;
     }
@@ -124,10 +217,16 @@ class ImagesIT {
     }
 
     private static void awaitStart(String container) throws IOException, InterruptedException {
-        Commands.await(
-                START_LIMIT,
-                () -> logs(container),
-                () -> exec(container, "[ ! -e /data/anvil.env ] || echo ready").contains("ready"));
+        await(container, "[ -e /data/anvil.env ]");
+    }
+
+    /** Repeats a command until it succeeds. */
+    private static void await(String container, String command) throws IOException, InterruptedException {
+        String script = "for _ in $(seq %d); do %s && echo succeeded && break; sleep 1; done"
+                .formatted(START_LIMIT.toSeconds(), command);
+        assertThat(exec(container, script))
+                .as(() -> command + ":\n" + logs(container))
+                .contains("succeeded");
     }
 
     private static String exec(String container, String command) throws IOException, InterruptedException {
