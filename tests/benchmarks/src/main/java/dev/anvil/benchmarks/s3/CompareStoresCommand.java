@@ -338,15 +338,21 @@ public final class CompareStoresCommand implements Callable<Integer> {
             out.printf(Locale.ROOT, " %16.1f", first);
             for (String other : stores.subList(1, stores.size())) {
                 double value = median(byStore.getOrDefault(other, List.of()));
-                out.print(
-                        Double.isNaN(value)
-                                ? " %16s".formatted("-")
-                                : String.format(Locale.ROOT, " %8.1f (%5.2f)", value, first / value));
+                out.print(cell(first, value));
             }
             out.println();
         });
         out.println("In brackets: the value of " + stores.getFirst() + " divided by that of the store.");
         out.flush();
+    }
+
+    private static String cell(double first, double value) {
+        if (Double.isNaN(value)) {
+            return " %16s".formatted("-");
+        }
+        return value == 0
+                ? String.format(Locale.ROOT, " %8.1f (    -)", value)
+                : String.format(Locale.ROOT, " %8.1f (%5.2f)", value, first / value);
     }
 
     private static double median(List<Double> values) {
