@@ -276,6 +276,21 @@ begin
     return c;
 end $$;
 
+-- Called when a purge has deleted a staged row, and before it deletes the row that this one was to replace. If an
+-- earlier page has deleted that as well, the staged row is taken for an added one.
+create or replace function uncount_staged_row(p_staged object_version) returns void
+language plpgsql as $$
+declare
+    c bucket_change;
+begin
+    select * into c from bucket_change where change_id = p_staged.bucket_id for update;
+    c := count_difference(c, version_in(layers_of(c.bucket_id, c.cut), p_staged.key), p_staged, -1);
+    update bucket_change set
+        added = greatest(c.added, 0), replaced = greatest(c.replaced, 0), deleted = c.deleted, bytes = c.bytes,
+        more_bytes = c.more_bytes, more_objects = c.more_objects
+    where change_id = c.change_id;
+end $$;
+
 -- Stages the differences among the next keys.
 create or replace function stage_differences(c bucket_change, p_limit integer)
 returns bucket_change language plpgsql as $$

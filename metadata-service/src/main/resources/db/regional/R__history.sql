@@ -262,7 +262,8 @@ $$;
 drop function if exists first_blob(object_version);
 
 -- Values of which an object shares at least one with its copies: its first blob, and its size with the entity tag and
--- with each checksum. A copy that was encrypted again has other blobs.
+-- with each cryptographic checksum. A copy that was encrypted again has other blobs. A CRC does not identify content:
+-- all files that end with their own CRC have the same one.
 create or replace function content_fingerprints(p_version object_version) returns setof text
 language plpgsql stable as $$
 begin
@@ -270,7 +271,8 @@ begin
         return;
     end if;
     return next p_version.size || ' ' || p_version.etag;
-    return query select p_version.size || ' ' || checksum::text from jsonb_array_elements(p_version.checksums) as checksum;
+    return query select p_version.size || ' ' || checksum::text from jsonb_array_elements(p_version.checksums) as checksum
+    where checksum ->> 'algorithm' in ('MD5', 'SHA1', 'SHA256', 'SHA512');
     if p_version.part_count > 0 then
         return query
         select blob_id::text from version_part
@@ -302,6 +304,13 @@ declare
     v object_version;
     h object_history;
 begin
+    -- The steps of a change lock its row before the bucket, and uncount_staged_row needs that row.
+    perform from bucket_change c
+    where c.state = 'PREPARING' and array[c.bucket_id, c.source_id] && array(
+            with recursive related (id) as (
+                select p_bucket union all select branch.bucket_id from related join bucket branch on base_id = id)
+            select id from related)
+    order by c.change_id for update;
     while cardinality(level) > 0 loop
         perform lock_bucket_exclusively(id) from unnest(level) as id;
         family := family || level;
@@ -325,6 +334,9 @@ begin
             ' purge it there first');
     end if;
     perform settle_key(p_bucket, p_key);
+    -- Otherwise the row that a visible change of a branch has replaced would be current again.
+    perform apply_staged_row(branch, p_key) from bucket branch
+    where branch.bucket_id = any (family[2:]) and branch.published is not null;
     if exists (
             select from object_version o where bucket_id = p_bucket and key = p_key and latest and is_held(o, false)
             union all
@@ -374,7 +386,7 @@ begin
         select content_id(kept)
         from unnest(family[2:] || array_remove(changes, b.change_id)) as other, rows_of_key(other, p_key) kept
         where exists (select from content_fingerprints(kept) as fingerprint where fingerprint = any (fingerprints)));
-    foreach member in array family || changes loop
+    foreach member in array changes || family loop
         for h in
             -- Each change of the tags has left a row. The next page finds those of the bucket itself that remain.
             delete from object_history where ctid = any (array(
@@ -402,8 +414,11 @@ begin
         returning * into v;
         if found then
             gone := gone || v;
-            -- Staged rows count in no usage.
-            perform note_purged_version(v) where member = any (family);
+            if member = any (family) then
+                perform note_purged_version(v);
+            else
+                perform uncount_staged_row(v);
+            end if;
         end if;
     end loop;
     objects := (select count(*) from unnest(gone) where bucket_id = p_bucket and not delete_marker) + (

@@ -18,6 +18,7 @@ import dev.anvil.model.BucketId;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
+import dev.anvil.model.Quota;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -163,13 +164,21 @@ class HistorySequencesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"same, other, 1, true", "other, same, 1, true", "other, other, 1, false", "other, same, 2, false"})
-    void aPurgeRemovesACopyWithOtherBytesOnDrivesOrNamesItsBranch(String etag, String crc, long size, boolean removed) {
+    @CsvSource({
+        "same, SHA256, other, 1, true",
+        "other, SHA256, same, 1, true",
+        "other, SHA256, other, 1, false",
+        "other, SHA256, same, 2, false",
+        // All files that end with their own CRC have the same one.
+        "other, CRC32, same, 1, false"
+    })
+    void aPurgeRemovesACopyWithOtherBytesOnDrivesOrNamesItsBranch(
+            String etag, Checksum.Algorithm algorithm, String digest, long size, boolean removed) {
         BucketId bucket = history.bucket(Versioning.OFF);
-        put(bucket, 1, "same", "same");
+        put(bucket, 1, "same", algorithm, "same");
         BucketId untouched = history.branch(bucket);
         BucketId branch = history.branch(untouched);
-        put(branch, size, etag, crc);
+        put(branch, size, etag, algorithm, digest);
         BucketId snapshot = history.snapshot(branch, "copied");
         catalogue.delete(branch, "key");
 
@@ -180,10 +189,12 @@ class HistorySequencesIT {
     }
 
     /** Commits an object as a gateway does after it has encrypted a copy again. */
-    private void put(BucketId bucket, long size, String etag, String crc) {
+    private void put(BucketId bucket, long size, String etag, Checksum.Algorithm algorithm, String digest) {
         Checksum checksum = new Checksum(
-                Checksum.Algorithm.CRC32,
-                ByteBuffer.allocate(4).putInt(crc.hashCode()).array());
+                algorithm,
+                ByteBuffer.allocate(algorithm == Checksum.Algorithm.CRC32 ? 4 : 32)
+                        .putInt(digest.hashCode())
+                        .array());
         catalogue.commits.commit(new ObjectCommit(
                 bucket,
                 KEY,
@@ -253,8 +264,44 @@ class HistorySequencesIT {
         history.changes.await(bucket, change, Duration.ofMinutes(1));
         assertThat(List.of(bucket, branch))
                 .allSatisfy(state -> assertThat(history.sizes(state)).containsOnlyKeys("other"));
+        assertThat(history.state(bucket, change).added()).isEqualTo(1);
         assertThat(history.count("select count(*) from usage_delta where bucket_id = '" + change + "'"))
                 .isZero();
+    }
+
+    @Test
+    void aPurgedObjectDoesNotCountForTheQuotaOfARunningMerge() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        catalogue.put(bucket, "key", 1);
+        BucketId branch = history.branch(bucket);
+        catalogue.put(branch, "key", 100);
+        catalogue.put(branch, "other", 2);
+        UUID change =
+                history.changes.start(RestoreOrMergeRequest.merge(bucket, branch, false), null, new Quota(10L, null));
+        history.changes.advance(change, 10, Duration.ZERO);
+
+        history.histories.purge(bucket, KEY);
+        RestoreOrMergeJob merged = history.changes.await(bucket, change, Duration.ofMinutes(1));
+
+        assertThat(List.of(merged.added(), merged.replaced(), merged.bytes())).containsExactly(1L, 0L, 2L);
+        assertThat(history.sizes(bucket)).containsOnlyKeys("other");
+    }
+
+    @Test
+    void aPurgeDoesNotBringBackWhatAVisibleRestoreOfABranchHasReplaced() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        catalogue.put(bucket, "key", 1);
+        BucketId branch = history.branch(bucket);
+        BucketId snapshot = history.snapshot(branch, "inherited");
+        catalogue.put(branch, "key", 2);
+        UUID change = history.changes.start(RestoreOrMergeRequest.restore(branch, snapshot, "", false), null);
+        history.advanceWhile(RestoreOrMergeJob.State.PREPARING, branch, change);
+        assertThat(history.sizes(branch)).isEqualTo(Map.of("key", 1L));
+
+        history.histories.purge(bucket, KEY);
+        history.changes.await(branch, change, Duration.ofMinutes(1));
+
+        assertThat(history.sizes(branch)).isEmpty();
     }
 
     @Test
