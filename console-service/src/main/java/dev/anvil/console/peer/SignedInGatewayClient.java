@@ -118,7 +118,12 @@ public final class SignedInGatewayClient implements CredentialCheck, UserNameLoo
      * @param name the access key ID while no gateway answers
      * @param role what the person may do on the administration pages
      */
-    public record Profile(String name, String tenant, AppAdminRole role) {}
+    public record Profile(String name, String tenant, AppAdminRole role) {
+        /** Sessions outlive their access keys. Those of deleted keys have one name, and so one share of the memory. */
+        String qualifiedName() {
+            return tenant.isEmpty() ? "" : tenant + "/" + name;
+        }
+    }
 
     public Profile profile(ConsoleSession session) {
         return profiles.get(session.credentials(), credentials -> {
@@ -134,8 +139,7 @@ public final class SignedInGatewayClient implements CredentialCheck, UserNameLoo
 
     @Override
     public String qualifiedName(ConsoleSession session) {
-        Profile profile = profile(session);
-        return profile.tenant() + "/" + profile.name();
+        return profile(session).qualifiedName();
     }
 
     /** Returns what the person may do on the administration pages. */

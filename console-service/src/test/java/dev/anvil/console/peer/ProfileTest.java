@@ -1,0 +1,21 @@
+package dev.anvil.console.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anvil.client.AppAdminRole;
+import dev.anvil.console.peer.SignedInGatewayClient.Profile;
+import org.junit.jupiter.api.Test;
+
+class ProfileTest {
+    @Test
+    void deletedAccessKeysDoNotCountAsSeparateUsers() {
+        assertThat(qualifiedName("AKIAFIRST", ""))
+                .isEqualTo(qualifiedName("AKIASECOND", ""))
+                .isNotEqualTo(qualifiedName("bob", "acme"));
+        assertThat(qualifiedName("bob", "acme")).isNotEqualTo(qualifiedName("bob", "other"));
+    }
+
+    private static String qualifiedName(String name, String tenant) {
+        return new Profile(name, tenant, AppAdminRole.NONE).qualifiedName();
+    }
+}

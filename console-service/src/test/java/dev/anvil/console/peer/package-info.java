@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.console.peer;
+
+import org.jspecify.annotations.NullMarked;
