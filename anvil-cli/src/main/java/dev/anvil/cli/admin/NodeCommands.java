@@ -1,6 +1,7 @@
 package dev.anvil.cli.admin;
 
 import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
@@ -173,7 +174,8 @@ final class NodeCommands {
                             + "` cancels it");
                 }
                 if (!reported) {
-                    System.err.println("The drain is delayed and will be tried again: " + error.get());
+                    System.err.println(
+                            "The drain is delayed and will be tried again: " + HumanReadableText.escaped(error.get()));
                     reported = true;
                 }
             }

@@ -2,6 +2,7 @@ package dev.anvil.cli.minio;
 
 import dev.anvil.cli.connection.RequestSigner;
 import dev.anvil.cli.connection.S3EndpointAndCredentials;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
@@ -98,7 +99,9 @@ public final class MinioImport implements AutoCloseable {
                 text.append('\n')
                         .append(title)
                         .append(":\n  ")
-                        .append(String.join("\n  ", lines))
+                        .append(String.join(
+                                "\n  ",
+                                lines.stream().map(HumanReadableText::escaped).toList()))
                         .append('\n');
             }
         }

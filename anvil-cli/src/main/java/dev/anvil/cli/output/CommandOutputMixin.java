@@ -18,10 +18,13 @@ public final class CommandOutputMixin {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec spec;
 
-    /** Prints the result as JSON or as text. */
+    /** Prints the result as JSON, or as text whose control characters are escaped apart from its lines and colours. */
     public void show(@Nullable Object result, Supplier<String> text) {
         PrintWriter out = commandLine().getOut();
-        out.println(json ? Json.of(result) : text.get().stripTrailing());
+        out.println(
+                json
+                        ? Json.of(result)
+                        : HumanReadableText.escapedLines(text.get().stripTrailing(), StandardStream.OUT.hasColours()));
         out.flush();
     }
 
@@ -52,7 +55,9 @@ public final class CommandOutputMixin {
     }
 
     public static void printFailure(CommandLine command, String name, String message) {
-        command.getErr().println(TextStyle.BAD.on(StandardStream.ERR, name + ":") + " " + message);
+        command.getErr()
+                .println(TextStyle.BAD.on(StandardStream.ERR, name + ":") + " "
+                        + HumanReadableText.escapedLines(message));
         command.getErr().flush();
     }
 

@@ -14,21 +14,43 @@ public final class HumanReadableText {
     public static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
+            appendEscaped(text.charAt(i), escaped);
+        }
+        return escaped.toString();
+    }
+
+    /** Like {@link #escaped}, but keeps line feeds and tabs. */
+    public static String escapedLines(String text) {
+        return escapedLines(text, false);
+    }
+
+    /** @param colours whether the sequences of {@link TextStyle} are kept as well */
+    static String escapedLines(String text, boolean colours) {
+        StringBuilder escaped = new StringBuilder(text.length());
+        for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (Character.isISOControl(c)) {
-                escaped.append(String.format("\\x%02x", (int) c));
-            } else if (changesDirection(c)) {
-                escaped.append(String.format("\\u%04x", (int) c));
-            } else {
+            if (c == '\n' || c == '\t' || (colours && c == '\u001b' && TextStyle.beginsAt(text, i))) {
                 escaped.append(c);
+            } else {
+                appendEscaped(c, escaped);
             }
         }
         return escaped.toString();
     }
 
-    /** The embeddings, overrides and isolates of Unicode, which reorder the rest of a line. */
-    private static boolean changesDirection(char c) {
-        return (c >= 0x202a && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
+    private static void appendEscaped(char c, StringBuilder text) {
+        if (Character.isISOControl(c)) {
+            text.append(String.format("\\x%02x", (int) c));
+        } else if (endsOrReordersLine(c)) {
+            text.append(String.format("\\u%04x", (int) c));
+        } else {
+            text.append(c);
+        }
+    }
+
+    /** The line and paragraph separators of Unicode, and its embeddings, overrides and isolates. */
+    private static boolean endsOrReordersLine(char c) {
+        return (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
     }
 
     public static String count(long number, String noun) {

@@ -40,6 +40,16 @@ public enum TextStyle {
         return apply(stream.hasColours(), text);
     }
 
+    /** Returns whether the escape sequence of a style begins at this index. */
+    static boolean beginsAt(String text, int index) {
+        for (TextStyle style : values()) {
+            if (text.startsWith("\u001b[" + style.code + "m", index)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     String apply(boolean colours, String text) {
         return colours && this != PLAIN && !text.isEmpty() ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
     }

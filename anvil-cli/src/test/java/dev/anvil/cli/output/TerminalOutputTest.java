@@ -2,10 +2,15 @@ package dev.anvil.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 class TerminalOutputTest {
     private static final long SECOND = 1_000_000_000L;
@@ -14,6 +19,30 @@ class TerminalOutputTest {
     void keysCannotReverseTheDirectionOfALine() {
         assertThat(HumanReadableText.escaped("a\u202etxt.exe\u2066\u009b\u00e4"))
                 .isEqualTo("a\\u202etxt.exe\\u2066\\x9b\u00e4");
+    }
+
+    @Test
+    void resultCannotControlTheTerminal() {
+        StringWriter text = new StringWriter();
+        new CommandLine(new PrintingCommand()).setOut(new PrintWriter(text)).execute();
+        assertThat(text).hasToString("first\nlast error  \\x1b]52;c;aWQK\\x07\\x0d\\x1b[8m\n");
+    }
+
+    @Test
+    void resultKeepsOnlyTheColoursOfStyles() {
+        String folder = TextStyle.FOLDER.apply(true, "a/");
+        assertThat(HumanReadableText.escapedLines(folder + "\u001b[8m", true)).isEqualTo(folder + "\\x1b[8m");
+    }
+
+    @Command
+    private static final class PrintingCommand implements Runnable {
+        @Mixin
+        private final CommandOutputMixin output = new CommandOutputMixin();
+
+        @Override
+        public void run() {
+            output.show(null, () -> "first\nlast error  \u001b]52;c;aWQK\u0007\r\u001b[8m");
+        }
     }
 
     @Test

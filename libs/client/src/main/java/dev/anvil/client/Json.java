@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Json {
 
-    private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
+    /** Unpaired surrogates, and the characters that JSON allows although they control terminals. */
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cs}\\x7f-\\x9f\\u202a-\\u202e\\u2066-\\u2069]");
 
     private Json() {}
 
@@ -32,7 +33,7 @@ public final class Json {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return UNPAIRED_SURROGATE
+        return UNPRINTABLE
                 .matcher(text.toString())
                 .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
     }

@@ -30,6 +30,11 @@ class JsonTest {
     }
 
     @Test
+    void escapesCharactersThatControlATerminal() {
+        assertThat(Json.of("\u007f\u009b2J\u202e\u00e4")).isEqualTo("\"\\u007f\\u009b2J\\u202e\u00e4\"");
+    }
+
+    @Test
     void escapesSpecialCharacters() {
         assertThat(Json.of("\"\\\n\t\u0001\ud83d\ude00\ud83d"))
                 .isEqualTo("\"\\\"\\\\\\n\\t\\u0001\ud83d\ude00\\ud83d\"");

@@ -24,6 +24,20 @@ class InstanceLogFileTest {
         assertThat(logged(LogFormat.TEXT)).contains("[ABC123] dev.anvil.test: it went well\n");
     }
 
+    @Test
+    void textOfClientsCannotForgeAnEntryOrControlTheTerminal() throws IOException {
+        Path file = folder.resolve("anvil.log");
+        LoggerContext context = new LoggerContext();
+        context.setMDCAdapter(MDC.getMDCAdapter());
+        InstanceLogFile _ = InstanceLogFile.to(file, LogFormat.TEXT, LogLevel.INFO, context);
+        String key = "\u001b[2J\n2026-01-01T00:00:00.000Z ERROR [main] [] forged: entry";
+        context.getLogger("dev.anvil.test").warn("Cannot copy {}", key, new IOException(key));
+        context.stop();
+        assertThat(Files.readString(file))
+                .contains("Cannot copy \\x1b[2J\n 2026-01-01", "java.io.IOException: \\x1b[2J\n 2026-01-01", "\n\tat ")
+                .doesNotContain("\u001b");
+    }
+
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "TEXT")
     void jsonLineContainsTheRequestIdAndTheFields(LogFormat format) throws IOException {
