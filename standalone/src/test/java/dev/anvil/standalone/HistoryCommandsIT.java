@@ -207,6 +207,8 @@ class HistoryCommandsIT {
                 .contains("2 versions deleted for good", "object purge customers-edited/4711")
                 .doesNotContain("customers-encrypted");
         assertThat(content("customers-encrypted")).isEmpty();
+        assertThat(refused("object purge customers/4711"))
+                .contains("nothing was purged", "object purge customers-edited/4711");
 
         anvil("object purge customers-edited/4711");
         assertThat(refused("object purge customers/4711")).contains("nothing was purged");

@@ -5,7 +5,6 @@ import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.history.Branch;
 import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.BucketHistory;
@@ -68,11 +67,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (cancel) {
-            try (GatewayConnection server = history.open()) {
-                cancelRunningChange(server.history());
-            }
-        }
+        String cancelled = cancel ? history.send(this::cancelRunningChange) : "";
         BucketHistory state = history.send(server -> retention == null
                 ? server.describe(bucket)
                 : retention
@@ -80,16 +75,21 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                         .map(duration -> server.setRetention(bucket, duration))
                         .orElseGet(() -> server.useDefaultRetention(bucket)));
         return history.show(
-                state, () -> settings(state) + changes(state.changes()) + massDeletion(state.massDeletion()));
+                state,
+                () -> cancelled + settings(state) + changes(state.changes()) + massDeletion(state.massDeletion()));
     }
 
-    private void cancelRunningChange(HistoryServiceClient server) {
+    /** Returns the paragraph that confirms the cancellation. */
+    private String cancelRunningChange(HistoryServiceClient server) {
         BucketChangeInfo running = server.describe(bucket).changes().stream()
                 .filter(change -> !change.hasEnded())
                 .findFirst()
-                .orElseThrow(() -> new ClientFailure("nothing was cancelled: no restore or merge of " + bucket
-                        + " is running. `anvil bucket history " + bucket + "` shows how to undo the last ones"));
+                .orElseThrow(() ->
+                        new ClientFailure("nothing was cancelled: no restore or merge of " + bucket + " is running. `"
+                                + history.command("bucket", "history", bucket) + "` shows how to undo the last ones"));
         server.cancel(bucket, running.id());
+        return "cancelled the " + HistoryOutputFormatter.lowerCase(running.kind()) + " that started at "
+                + HistoryOutputFormatter.time(running.started()) + "; it has changed nothing\n\n";
     }
 
     private String settings(BucketHistory state) {
@@ -123,7 +123,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                     change.added(),
                     change.replaced(),
                     change.deleted(),
-                    change.undoAt().isEmpty() ? "-" : change.undoAt());
+                    change.undoAt().isEmpty() || change.objects() == 0 ? "-" : change.undoAt());
         }
         return changes.isEmpty() ? "" : "\n" + table.render();
     }

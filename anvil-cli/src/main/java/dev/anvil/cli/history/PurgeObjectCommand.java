@@ -45,8 +45,10 @@ public final class PurgeObjectCommand implements Callable<Integer> {
         }
         int status = history.show(
                 new Purged(object.bucket(), object.key(), result.versions(), remaining),
-                () -> "purged " + object + ": " + HumanReadableText.count(result.versions(), "version")
-                        + " deleted for good");
+                () -> result.versions() == 0
+                        ? "nothing was purged: neither bucket " + object.bucket() + " nor its history has this key"
+                        : "purged " + object + ": " + HumanReadableText.count(result.versions(), "version")
+                                + " deleted for good");
         if (!remaining.isEmpty()) {
             throw new ClientFailure("branches still have another object with this key, which may be an edited copy."
                     + " To purge it as well:"

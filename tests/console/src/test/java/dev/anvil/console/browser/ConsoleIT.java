@@ -30,6 +30,7 @@ import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Rebalancing;
 import dev.anvil.console.ConsoleApplication;
 import dev.anvil.console.bucket.BucketSettingDocument;
+import dev.anvil.metadata.v1.TaskType;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.runtime.setting.PostgresUrl;
 import java.io.IOException;
@@ -973,6 +974,24 @@ class ConsoleIT {
     }
 
     @Test
+    void deletedTaskIsNoLongerCounted() throws SQLException {
+        signIn();
+        execute("GLOBAL_DATABASE_URL", """
+                insert into task (type, region, subject, state, due, created)
+                values (%d, 'elsewhere', 'abandoned', 'DEAD_LETTER', now(), now())""".formatted(TaskType.TASK_TYPE_EXPIRE_VALUE));
+        page.navigate("/admin/tasks?state=dead-letter");
+        Locator count = link("Apply lifecycle rules: 1 failed");
+        assertThat(count).isVisible();
+
+        page.locator("tr", new Page.LocatorOptions().setHasText("Bucket abandoned"))
+                .getByTitle("Delete the task")
+                .click();
+        clickInDialog("Delete");
+
+        assertThat(count).hasCount(0);
+    }
+
+    @Test
     void sliderMovesBetweenThePastAndThePresent() {
         createPlainBucket("slid", "a.txt");
         Locator slider = page.getByRole(AriaRole.SLIDER);
@@ -1314,7 +1333,11 @@ class ConsoleIT {
     }
 
     private static void execute(String sql) throws SQLException {
-        PostgresUrl url = PostgresUrl.parse("REGIONAL_DATABASE_URL", store.value("REGIONAL_DATABASE_URL"));
+        execute("REGIONAL_DATABASE_URL", sql);
+    }
+
+    private static void execute(String databaseVariable, String sql) throws SQLException {
+        PostgresUrl url = PostgresUrl.parse(databaseVariable, store.value(databaseVariable));
         try (Connection connection = DriverManager.getConnection(url.jdbcUrl(), url.user(), url.password());
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
