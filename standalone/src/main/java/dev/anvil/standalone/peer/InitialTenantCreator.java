@@ -7,10 +7,10 @@ import dev.anvil.metadata.v1.AppCatalogueGrpc.AppCatalogueBlockingStub;
 import dev.anvil.metadata.v1.CreateAppRequest;
 import dev.anvil.metadata.v1.CreateRegionRequest;
 import dev.anvil.metadata.v1.CreateTenantRequest;
+import dev.anvil.metadata.v1.GetAppRequest;
+import dev.anvil.metadata.v1.GetTenantRequest;
 import dev.anvil.metadata.v1.ListAdministratorsRequest;
-import dev.anvil.metadata.v1.ListAppsRequest;
 import dev.anvil.metadata.v1.ListRegionsRequest;
-import dev.anvil.metadata.v1.ListTenantsRequest;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
 import dev.anvil.metadata.v1.Policy;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
@@ -109,23 +109,14 @@ public final class InitialTenantCreator {
     }
 
     private boolean tenantExists() {
-        return tenants
-                .listTenants(ListTenantsRequest.newBuilder().setLimit(PAGE_SIZE).build())
-                .getTenantsList()
-                .stream()
-                .anyMatch(existing -> existing.getName().equals(TENANT));
+        return find(() -> tenants.getTenant(
+                        GetTenantRequest.newBuilder().setName(TENANT).build()))
+                .isPresent();
     }
 
     private Optional<InitialAccessKey> findAccessKey() {
-        Optional<App> app = apps
-                .listApps(ListAppsRequest.newBuilder()
-                        .setTenant(TENANT)
-                        .setLimit(PAGE_SIZE)
-                        .build())
-                .getAppsList()
-                .stream()
-                .filter(existing -> existing.getName().equals(APP))
-                .findFirst();
+        Optional<App> app = find(() -> apps.getApp(
+                GetAppRequest.newBuilder().setTenant(TENANT).setName(APP).build()));
         return app.map(found -> new InitialAccessKey(
                 found.getClientId(),
                 apps.lookUpCredential(LookUpCredentialRequest.newBuilder()
@@ -143,6 +134,17 @@ public final class InitialTenantCreator {
                         .addPolicies(Policy.newBuilder().setAction("*").setResource("*"))
                         .build()))
                 .map(created -> new InitialAccessKey(created.getApp().getClientId(), created.getClientSecret(), true));
+    }
+
+    private static <A> Optional<A> find(Supplier<A> call) {
+        try {
+            return Optional.of(call.get());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     /** Returns empty if another node has created it at the same time. */
