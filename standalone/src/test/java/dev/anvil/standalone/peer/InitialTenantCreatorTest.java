@@ -7,13 +7,12 @@ import dev.anvil.metadata.v1.App;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.AppWithSecret;
 import dev.anvil.metadata.v1.CreateAppRequest;
+import dev.anvil.metadata.v1.GetAppRequest;
+import dev.anvil.metadata.v1.GetTenantRequest;
 import dev.anvil.metadata.v1.ListAdministratorsRequest;
-import dev.anvil.metadata.v1.ListAppsRequest;
 import dev.anvil.metadata.v1.ListAppsResponse;
 import dev.anvil.metadata.v1.ListRegionsRequest;
 import dev.anvil.metadata.v1.ListRegionsResponse;
-import dev.anvil.metadata.v1.ListTenantsRequest;
-import dev.anvil.metadata.v1.ListTenantsResponse;
 import dev.anvil.metadata.v1.Region;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.Tenant;
@@ -21,6 +20,7 @@ import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.model.RegionName;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
+import io.grpc.Status;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -88,19 +88,15 @@ class InitialTenantCreatorTest {
 
     private static final class Tenants extends TenantCatalogueGrpc.TenantCatalogueImplBase {
         @Override
-        public void listTenants(ListTenantsRequest request, StreamObserver<ListTenantsResponse> observer) {
-            send(
-                    observer,
-                    ListTenantsResponse.newBuilder()
-                            .addTenants(Tenant.newBuilder().setName("default"))
-                            .build());
+        public void getTenant(GetTenantRequest request, StreamObserver<Tenant> observer) {
+            send(observer, Tenant.newBuilder().setName("default").build());
         }
     }
 
     private final class Apps extends AppCatalogueGrpc.AppCatalogueImplBase {
         @Override
-        public void listApps(ListAppsRequest request, StreamObserver<ListAppsResponse> observer) {
-            send(observer, ListAppsResponse.getDefaultInstance());
+        public void getApp(GetAppRequest request, StreamObserver<App> observer) {
+            observer.onError(Status.NOT_FOUND.asRuntimeException());
         }
 
         @Override
