@@ -397,7 +397,7 @@ end $$;
 drop function if exists list_uploads(uuid, text, text, text, text, integer);
 create or replace function list_uploads(
     p_bucket uuid, p_prefix text, p_delimiter text, p_key_marker text, p_upload_marker text, p_limit integer,
-    p_bytes integer
+    p_bytes integer default 524288
 ) returns table (
     kind integer, key text, upload_id text, initiated timestamptz, initiated_by uuid, attributes jsonb, tags jsonb,
     checksum_algorithm text, checksum_full_object boolean

@@ -50,6 +50,30 @@ class SchemaIT {
                 .isZero();
     }
 
+    /** During a rolling upgrade, version 0.1.0 calls these functions with these numbers of arguments. */
+    @Test
+    void callsOfTheOlderReleaseStillFindTheirFunctions() {
+        String calls = """
+                abort_upload/4 abort_uploads/3 advance_epoch/0 begin_completion/3 close_bucket/1 commit_objects/25
+                commit_part/19 complete_replication/4 complete_upload/14 copy_object/22 create_upload/9
+                delete_objects/11 describe_parts/5 fail_replication/6 find_version/3 fold_usage/1 forget_shards/3
+                garbage_shards/4 hold_object/8 lease_events/2 lease_unreplicated_versions/2 list_objects/6
+                list_uploads/6 list_versions/6 lock_bucket_exclusively/1 merge_replica/8 note_broken_shards/3
+                note_damage/2 pack_blob/1 pack_parts/6 pause_replication/3 protection_of/1 put_object_acl/6
+                receives_replicas/1 set_versioning/2 start_replication/1 start_replication/2 swap_shard/7 tag_object/6
+                """;
+        List<String> possible = JdbcClient.create(
+                        TestPostgres.migrated(Schema.REGIONAL).dataSource())
+                .sql("""
+                        select proname || '/' || generate_series(pronargs - pronargdefaults, pronargs::int)
+                        from pg_proc where pronamespace = current_schema()::regnamespace""")
+                .query(String.class)
+                .list();
+        assertThat(calls.strip().split("\\s+", -1))
+                .filteredOn(call -> !possible.contains(call))
+                .isEmpty();
+    }
+
     /** During a rolling upgrade a replica of the older release may restart after the newer one has migrated. */
     @Test
     void olderReleaseDoesNotReplaceFunctionsOfANewerOne() {
