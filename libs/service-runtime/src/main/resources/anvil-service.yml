@@ -19,6 +19,9 @@ server:
 
 spring:
   mvc:
+    servlet:
+      # Otherwise the first request initializes the servlet, and deadlocks with a shutdown at the same time.
+      load-on-startup: 1
     formcontent:
       filter:
         # It reads the whole body of a PUT request into memory if the content type is that of a form.
