@@ -46,6 +46,11 @@
       <artifactId>tomcat-embed-core</artifactId>
     </dependency>
     <dependency>
+      <!-- Serves the management ports. -->
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-webmvc</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
     </dependency>

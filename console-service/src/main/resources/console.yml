@@ -1,6 +1,10 @@
 spring:
   application:
     name: console-service
+  output:
+    ansi:
+      # The log escapes control characters, which include those of colours.
+      enabled: never
   main:
     banner-mode: "off"
     # Most consoles are opened seldom. The clients of the gateways are created with the first sign-in.

@@ -18,6 +18,10 @@ server:
     connection-timeout: 10s
 
 spring:
+  output:
+    ansi:
+      # The log escapes control characters, which include those of colours.
+      enabled: never
   mvc:
     servlet:
       # Otherwise the first request initializes the servlet, and deadlocks with a shutdown at the same time.

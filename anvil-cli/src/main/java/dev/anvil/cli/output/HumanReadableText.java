@@ -1,5 +1,6 @@
 package dev.anvil.cli.output;
 
+import dev.anvil.model.ControlCharacters;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -14,7 +15,7 @@ public final class HumanReadableText {
     public static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
-            appendEscaped(text.charAt(i), escaped);
+            ControlCharacters.appendEscaped(text.charAt(i), escaped);
         }
         return escaped.toString();
     }
@@ -32,25 +33,10 @@ public final class HumanReadableText {
             if (c == '\n' || c == '\t' || (colours && c == '\u001b' && TextStyle.beginsAt(text, i))) {
                 escaped.append(c);
             } else {
-                appendEscaped(c, escaped);
+                ControlCharacters.appendEscaped(c, escaped);
             }
         }
         return escaped.toString();
-    }
-
-    private static void appendEscaped(char c, StringBuilder text) {
-        if (Character.isISOControl(c)) {
-            text.append(String.format("\\x%02x", (int) c));
-        } else if (endsOrReordersLine(c)) {
-            text.append(String.format("\\u%04x", (int) c));
-        } else {
-            text.append(c);
-        }
-    }
-
-    /** The line and paragraph separators of Unicode, and its embeddings, overrides and isolates. */
-    private static boolean endsOrReordersLine(char c) {
-        return (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
     }
 
     public static String count(long number, String noun) {

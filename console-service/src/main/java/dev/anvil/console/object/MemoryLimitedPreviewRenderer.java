@@ -25,7 +25,10 @@ final class MemoryLimitedPreviewRenderer {
 
     private static final int MEMORY_PER_TEXT_BYTE = 48;
 
-    /** The memory of a comparison with the maximum number of changes. */
+    /** For a text of empty or very short lines, while they are compared. */
+    private static final int MEMORY_PER_COMPARED_BYTE = 32;
+
+    /** The memory of a comparison with the maximum number of changes. It is free again when the page is rendered. */
     private static final int CHANGES_BYTES = 8 << 20;
 
     private final ConsoleMemoryLimits memory;
@@ -82,7 +85,8 @@ final class MemoryLimitedPreviewRenderer {
     /** Reserves the memory for {@link #compare} before the versions are read. */
     boolean reserveComparison(long firstSize, long secondSize, HttpServletRequest request) {
         long read = Math.min(firstSize, Preview.MAX_BYTES) + Math.min(secondSize, Preview.MAX_BYTES);
-        return memory.previews().tryReserve(request, CHANGES_BYTES + read * MEMORY_PER_TEXT_BYTE);
+        long comparing = CHANGES_BYTES + read * MEMORY_PER_COMPARED_BYTE;
+        return memory.previews().tryReserve(request, Math.max(comparing, read * MEMORY_PER_TEXT_BYTE));
     }
 
     /** Returns the changed lines, or nothing if there are too many. */

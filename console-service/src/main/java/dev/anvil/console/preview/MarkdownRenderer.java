@@ -1,9 +1,11 @@
 package dev.anvil.console.preview;
 
+import com.sun.management.ThreadMXBean;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -33,8 +35,12 @@ final class MarkdownRenderer {
     private static final long MAX_SEARCHED = 2 << 20;
     private static final int MAX_SEARCHED_PER_CHARACTER = 64;
 
-    /** At each line of a paragraph, the parser may copy the list of the earlier ones. In characters per entry. */
-    private static final int COST_OF_COPIED_LINE = 16;
+    /** The limit for the memory that splitting a document into blocks allocates. The second pass needs as much. */
+    private static final long MAX_ALLOCATED = 2 << 20;
+
+    private static final int MAX_ALLOCATED_PER_CHARACTER = 160;
+
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     /** The beginning of an item of a task list. Tags of the author are escaped, so only the renderer writes these. */
     private static final Pattern TASK = Pattern.compile("(<li>(?:\\n<p>)?)\\[([ xX])] ");
@@ -50,13 +56,20 @@ final class MarkdownRenderer {
     private static final class TooComplexException extends RuntimeException {}
 
     private final long startNanos = System.nanoTime();
+    private final long allocationLimit;
     private long searchesLeft;
 
     private MarkdownRenderer(int characters) {
+        allocationLimit = THREADS.getCurrentThreadAllocatedBytes()
+                + MAX_ALLOCATED
+                + (long) MAX_ALLOCATED_PER_CHARACTER * characters;
         searchesLeft = MAX_SEARCHED + (long) MAX_SEARCHED_PER_CHARACTER * characters;
     }
 
-    /** Returns the HTML, in which HTML of the author is text, or empty if the document is too complex. */
+    /**
+     * Returns the HTML, in which HTML of the author is text, or empty if the document is too complex. Must run on a
+     * platform thread, because the JVM does not count the allocations of virtual threads.
+     */
     static Optional<String> render(String markdown) {
         if (hasTooManyCells(markdown)) {
             return Optional.empty();
@@ -90,25 +103,29 @@ final class MarkdownRenderer {
         return parser.extensions(EXTENSIONS).maxOpenBlockParsers(MAX_NESTING);
     }
 
-    /** Splits the document into blocks, and estimates the worst case for their content instead of parsing it. */
+    /**
+     * Splits the document into blocks while it measures time and memory. The parser cannot be interrupted within the
+     * content of a block, so the worst case for that is estimated.
+     */
     private void requireCheapParagraphs(String markdown) {
         try {
-            configure(Parser.builder().customBlockParserFactory(this::chargeLine))
+            configure(Parser.builder().customBlockParserFactory(this::checkLine))
                     .inlineParserFactory(_ -> (lines, _) -> charge(worstCase(lines.getContent())))
                     .build()
-                    .parseReader(new TimedReader(markdown));
+                    .parseReader(new CheckedReader(markdown));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** The parser calls this before it looks for the beginning of a table, a heading or another block in a line. */
-    private @Nullable BlockStart chargeLine(ParserState state, MatchedBlockParser block) {
-        charge((long) COST_OF_COPIED_LINE * block.getParagraphLines().getLines().size());
+    private @Nullable BlockStart checkLine(ParserState state, MatchedBlockParser block) {
+        checkTimeAndMemory();
         return BlockStart.none();
     }
 
     private void charge(long characters) {
+        checkTimeAndMemory();
         searchesLeft -= characters;
         if (searchesLeft < 0) {
             throw new TooComplexException();
@@ -119,8 +136,9 @@ final class MarkdownRenderer {
         return paragraph.chars().filter(c -> SEARCH_STARTS.indexOf(c) >= 0).count() * paragraph.length();
     }
 
-    private void checkTime() {
-        if (System.nanoTime() - startNanos > MAX_TIME.toNanos()) {
+    private void checkTimeAndMemory() {
+        if (System.nanoTime() - startNanos > MAX_TIME.toNanos()
+                || THREADS.getCurrentThreadAllocatedBytes() > allocationLimit) {
             throw new TooComplexException();
         }
     }
@@ -136,17 +154,17 @@ final class MarkdownRenderer {
         }
     }
 
-    /** Checks the time while the parser splits the document into blocks. */
-    private final class TimedReader extends StringReader {
+    /** The parser does not look for blocks in lines that begin with a letter, but it reads them. */
+    private final class CheckedReader extends StringReader {
         private static final int MAX_READ = 1_024;
 
-        TimedReader(String text) {
+        CheckedReader(String text) {
             super(text);
         }
 
         @Override
         public int read(char[] buffer, int offset, int length) throws IOException {
-            checkTime();
+            checkTimeAndMemory();
             return super.read(buffer, offset, Math.min(length, MAX_READ));
         }
     }

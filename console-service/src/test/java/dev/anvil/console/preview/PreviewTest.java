@@ -70,6 +70,14 @@ class PreviewTest {
         assertThat(preview.text()).isEqualTo(markdown);
     }
 
+    /** No single part of these is expensive, but each character needs more than a kilobyte. */
+    @ParameterizedTest
+    @ValueSource(strings = {"- a\n", "- - - - a\n", "|1|2|3\n"})
+    void markdownWithVeryManyBlocksIsShownAsText(String line) {
+        assertThat(MarkdownRenderer.render("|a|b|c\n|-|-|-\n" + line.repeat(100))).isPresent();
+        assertThat(MarkdownRenderer.render("|a|b|c\n|-|-|-\n" + line.repeat(12_000))).isEmpty();
+    }
+
     @Test
     void longListOfLinksIsRendered() {
         String markdown = "* [A **fast** store](https://example.com/a_b) with `code` & more\n".repeat(1_500);

@@ -10,6 +10,7 @@ import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.CredentialServerInterceptor;
 import dev.anvil.runtime.failure.GrpcServerExceptionHandler;
+import dev.anvil.runtime.http.MalformedQueryExceptionResolver;
 import dev.anvil.runtime.memory.MemoryAccountMeters;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.request.GrpcCallMetricsInterceptor;
@@ -49,7 +50,7 @@ import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 /** Configures what all services share: credentials, failure handling, channels, virtual threads and gRPC limits. */
 @AutoConfiguration(before = GrpcServerAutoConfiguration.class)
 @EnableConfigurationProperties(ClusterSecretSettings.class)
-@Import({MemoryAccountMeters.class, GrpcServerExceptionHandler.class})
+@Import({MemoryAccountMeters.class, GrpcServerExceptionHandler.class, MalformedQueryExceptionResolver.class})
 public class ServiceRuntimeAutoConfiguration {
     private static final int SERVER_FLOW_WINDOW_BYTES = 4 << 20;
 

@@ -2,6 +2,7 @@ package dev.anvil.standalone.output;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.filter.ThresholdFilter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
@@ -12,6 +13,7 @@ import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.FileSize;
+import dev.anvil.runtime.log.EscapingLayout;
 import dev.anvil.runtime.log.LogLevel;
 import dev.anvil.runtime.log.StartupWaitLog;
 import dev.anvil.standalone.setting.LogFormat;
@@ -141,12 +143,12 @@ public final class InstanceLogFile {
     }
 
     private Encoder<ILoggingEvent> textEncoder() {
-        EscapingPatternLayout layout = new EscapingPatternLayout();
+        PatternLayout layout = new PatternLayout();
         layout.setContext(context);
         layout.setPattern(PATTERN);
         layout.start();
         LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
-        encoder.setLayout(layout);
+        encoder.setLayout(new EscapingLayout(layout));
         return encoder;
     }
 

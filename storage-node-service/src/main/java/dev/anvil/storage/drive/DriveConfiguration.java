@@ -2,6 +2,9 @@ package dev.anvil.storage.drive;
 
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
 import dev.anvil.runtime.membership.AnnouncementSource;
+import dev.anvil.runtime.memory.MemoryAccount;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -17,6 +20,12 @@ class DriveConfiguration {
     @Bean
     MissingMountDetector mountTables() {
         return MissingMountDetector.OF_THIS_MACHINE;
+    }
+
+    /** For direct I/O, and for shards that are being read. */
+    @Bean
+    MemoryAccount driveBuffers(MemoryBudget memory) {
+        return memory.openShare("drive-buffers", MemoryArea.DIRECT, 30);
     }
 
     @Bean

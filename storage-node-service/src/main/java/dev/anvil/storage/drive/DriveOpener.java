@@ -3,6 +3,7 @@ package dev.anvil.storage.drive;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.NodeId;
+import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.StorageFailure;
@@ -35,7 +36,11 @@ import org.springframework.stereotype.Component;
 final class DriveOpener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DriveOpener.class);
 
+    /** Reads of shards use the same account. */
+    private static final int MAX_PERCENT_FOR_DIRECT_IO = 75;
+
     private final StorageSettings settings;
+    private final MemoryAccount buffers;
     private final MissingMountDetector mounts;
     private final InstantSource clock;
     private final SecureRandom random = new SecureRandom();
@@ -46,11 +51,15 @@ final class DriveOpener implements AutoCloseable {
     /** One entry per file system, so that its drives share one reserve. */
     private final Map<Object, SharedFileSystemSpace> spaces = new ConcurrentHashMap<>();
 
+    /** Whether the buffers for direct I/O are reserved, by folder. A drive keeps them when it is opened again. */
+    private final Map<Path, Boolean> directIo = new ConcurrentHashMap<>();
+
     private volatile LastKnownDriveFolders knownDrives = LastKnownDriveFolders.NONE;
 
     private volatile boolean closed;
 
-    DriveOpener(StorageSettings settings, MissingMountDetector mounts, InstantSource clock) {
+    DriveOpener(StorageSettings settings, MissingMountDetector mounts, MemoryAccount buffers, InstantSource clock) {
+        this.buffers = buffers;
         this.mounts = mounts;
         this.settings = settings;
         this.clock = clock;
@@ -246,9 +255,19 @@ final class DriveOpener implements AutoCloseable {
                 .orElseGet(SharedFileSystemSpace::new);
         return new FileSystemDriveDirectory(
                 folder,
-                settings.directWrites(),
+                settings.directWrites() && directIo.computeIfAbsent(folder, this::reserveDirectIoBuffers),
                 SharedFileSystemDetector.countDrives(folder, settings.folders()),
                 space);
+    }
+
+    private boolean reserveDirectIoBuffers(Path folder) {
+        long bytes = FileSystemDriveDirectory.MAX_DIRECT_IO_BYTES;
+        if (buffers.usedBytes() + bytes <= buffers.maxBytes() * MAX_PERCENT_FOR_DIRECT_IO / 100
+                && buffers.tryReserve(bytes)) {
+            return true;
+        }
+        LOG.info("Drive uses the page cache, because -XX:MaxDirectMemorySize is too low for direct I/O: {}", folder);
+        return false;
     }
 
     private LocalDrive open(Claim claim, NodeId node, Set<DriveId> ids) {

@@ -1,5 +1,6 @@
 package dev.anvil.storage.rpc;
 
+import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import org.springframework.context.annotation.Bean;
@@ -10,7 +11,7 @@ import org.springframework.context.annotation.Configuration;
 class ShardRpcConfiguration {
     /** Gateways in the same process keep the buffers until the data is sent to their clients. */
     @Bean
-    ReadBufferPool readBuffers(MemoryBudget memory) {
-        return new ReadBufferPool(memory.openShare("read-buffers", MemoryArea.DIRECT, 26));
+    ReadBufferPool readBuffers(MemoryAccount driveBuffers) {
+        return new ReadBufferPool(driveBuffers);
     }
 }

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.model.DriveId;
+import dev.anvil.runtime.memory.MemoryAccount;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -27,6 +31,18 @@ import org.springframework.util.unit.DataSize;
 class DriveOpenerTest {
     @TempDir
     private Path root;
+
+    private final MemoryAccount buffers =
+            new MemoryBudget(1 << 30, 1 << 30).open("drive-buffers", MemoryArea.DIRECT, 20 << 20);
+
+    @Test
+    void onlyAsManyDrivesUseDirectIoAsTheAccountHasBuffersFor() throws Exception {
+        try (DriveOpener opener = new DriveOpener(
+                settings("a", "b", "c", "d"), MissingMountDetector.OF_THIS_MACHINE, buffers, Instant::now)) {
+            assertThat(opener.openAll().open()).hasSize(4);
+            assertThat(buffers.usedBytes()).isEqualTo(2 * FileSystemDriveDirectory.MAX_DIRECT_IO_BYTES);
+        }
+    }
 
     @Test
     void newNodeCreatesItsFolders() {
@@ -132,7 +148,7 @@ class DriveOpenerTest {
                 Files.writeString(root.resolve("mounts"), "/dev/sda1 / ext4 rw 0 0\n"));
         StorageSettings settings = settings("disk 1", "disk-2/anvil");
 
-        try (DriveOpener opener = new DriveOpener(settings, mounts, InstantSource.system())) {
+        try (DriveOpener opener = new DriveOpener(settings, mounts, buffers, InstantSource.system())) {
             assertThatThrownBy(opener::openAll)
                     .hasMessageContainingAll("no disk is mounted at " + first, "no disk is mounted at " + second);
         }
@@ -140,7 +156,7 @@ class DriveOpenerTest {
         assertThat(second).isEmptyDirectory();
 
         Files.writeString(mounts.mounted(), entries);
-        try (DriveOpener opener = new DriveOpener(settings, mounts, InstantSource.system())) {
+        try (DriveOpener opener = new DriveOpener(settings, mounts, buffers, InstantSource.system())) {
             assertThat(opener.openAll().open()).hasSize(2);
         }
     }
@@ -273,7 +289,7 @@ class DriveOpenerTest {
             return Instant.now();
         };
         try (DriveOpener opener =
-                new DriveOpener(settings("disk-1", "disk-2"), MissingMountDetector.OF_THIS_MACHINE, clock)) {
+                new DriveOpener(settings("disk-1", "disk-2"), MissingMountDetector.OF_THIS_MACHINE, buffers, clock)) {
             LocalDrives drives = opener.openAll();
             assertThat(drives.open()).hasSize(1);
             assertThat(drives.all())
@@ -286,7 +302,7 @@ class DriveOpenerTest {
     }
 
     private DriveOpener opener(String... folders) {
-        return new DriveOpener(settings(folders), MissingMountDetector.OF_THIS_MACHINE, Instant::now);
+        return new DriveOpener(settings(folders), MissingMountDetector.OF_THIS_MACHINE, buffers, Instant::now);
     }
 
     private StorageSettings settings(String... folders) {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.runtime.memory.MemoryAccount;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.ShardUnitData;
 import java.io.IOException;
@@ -55,7 +58,8 @@ class DriveReopenerTest {
                 Duration.ofDays(1),
                 "",
                 "");
-        opener = new DriveOpener(settings, MissingMountDetector.OF_THIS_MACHINE, this::clock);
+        MemoryAccount buffers = new MemoryBudget(1 << 30, 1 << 30).openShare("drive-buffers", MemoryArea.DIRECT, 30);
+        opener = new DriveOpener(settings, MissingMountDetector.OF_THIS_MACHINE, buffers, this::clock);
         drives = opener.openAll();
         reopener = new DriveReopener(drives, opener, () -> now);
     }

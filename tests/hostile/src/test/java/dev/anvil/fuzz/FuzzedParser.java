@@ -85,7 +85,14 @@ enum FuzzedParser {
             }
             cost = (bytes >> 20) + " MiB and " + TimeUnit.NANOSECONDS.toMillis(nanos) + " ms";
         }
-        throw new AssertionError(this + " needs " + cost + " for an input of " + input.length + " bytes");
+        throw new TooExpensive(this + " needs " + cost + " for an input of " + input.length + " bytes");
+    }
+
+    /** The parser has exceeded its limit of time or memory. */
+    static final class TooExpensive extends AssertionError {
+        TooExpensive(String message) {
+            super(message);
+        }
     }
 
     private void parse(byte[] input) {

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A {@link DriveDirectory} in a folder of a file system. */
 public final class FileSystemDriveDirectory implements DriveDirectory {
+    /** The buffers of one drive: one that is filled, three that are written, one for zeros, and one for the scrub. */
+    public static final long MAX_DIRECT_IO_BYTES = 6L * DirectWriteBufferPool.BYTES;
+
     private final Path folder;
     private final boolean directIo;
     private final int driveCount;

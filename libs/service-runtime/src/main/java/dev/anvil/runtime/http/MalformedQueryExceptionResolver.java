@@ -1,10 +1,9 @@
-package dev.anvil.gateway.http;
+package dev.anvil.runtime.http;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.apache.tomcat.util.http.InvalidParameterException;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.DefaultHandlerExceptionResolver;
 
@@ -12,8 +11,7 @@ import org.springframework.web.servlet.mvc.support.DefaultHandlerExceptionResolv
  * Answers 400 if the query of a request to the management port cannot be decoded. Tomcat would log a stack trace for
  * each such request, which needs no credentials. Spring Boot uses this resolver instead of its default one.
  */
-@Component
-final class MalformedQueryExceptionResolver extends DefaultHandlerExceptionResolver {
+public final class MalformedQueryExceptionResolver extends DefaultHandlerExceptionResolver {
     MalformedQueryExceptionResolver() {
         // Otherwise each request with a wrong method would be a warning.
         setWarnLogCategory("");
