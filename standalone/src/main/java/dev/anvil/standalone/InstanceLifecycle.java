@@ -9,6 +9,7 @@ import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.log.StartupWaitLog;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.watchdog.GarbageCollectionWatchdog;
+import dev.anvil.standalone.database.InstanceDatabases;
 import dev.anvil.standalone.meter.ConsoleMetrics;
 import dev.anvil.standalone.output.InstanceLogFile;
 import dev.anvil.standalone.output.OutputFileRotation;
@@ -16,12 +17,10 @@ import dev.anvil.standalone.output.ReadyMessage;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.InitialBucketCreator;
 import dev.anvil.standalone.peer.InitialTenantCreator;
-import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.process.ConsoleProcessSupervisor;
 import dev.anvil.standalone.process.HangWatchdogScript;
 import dev.anvil.standalone.process.SelfLauncher;
 import dev.anvil.standalone.service.ServiceLauncher;
-import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
@@ -30,6 +29,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,6 +77,9 @@ final class InstanceLifecycle {
     private final PrintStream out;
     private final StartupProgress progress;
     private final StartedComponents components = new StartedComponents();
+
+    /** Null unless the instance is ready. Guarded by this. */
+    private @Nullable ReadyInstanceEnvFiles readyFiles;
 
     InstanceLifecycle(UpSettings settings, PrintStream out) {
         this.requestedSettings = settings;
@@ -113,7 +117,7 @@ final class InstanceLifecycle {
             drives.requireMounted();
             drives.create();
         }
-        CompletableFuture<DatabaseUrls> databases = startDatabases(settings, secrets);
+        CompletableFuture<InstanceDatabases> databases = startDatabases(settings, secrets);
         ServiceLauncher services =
                 components.add("services", ServiceLauncher.start(settings, secrets, databases, progress));
         if (settings.roles().runs(ServiceRole.STORAGE)) {
@@ -127,8 +131,12 @@ final class InstanceLifecycle {
         }
         services.firstStartCompleted();
         Optional<FailureTolerance> redundancy = ReadinessWaiter.await(settings, services, progress);
-        new ReadyInstanceEnvFiles(settings, secrets, databases.join(), accessKey)
-                .write(new ServiceAddresses(services.addresses()).toFile());
+        setReadyFiles(new ReadyInstanceEnvFiles(
+                settings,
+                secrets,
+                databases.join()::urls,
+                accessKey,
+                new ServiceAddresses(services.addresses()).toFile()));
         progress.print("ready");
         HostPort management = withLocalHost(settings, settings.management());
         HostPort s3 = settings.roles().runs(ServiceRole.GATEWAY) ? withLocalHost(settings, settings.s3()) : management;
@@ -192,37 +200,20 @@ final class InstanceLifecycle {
     }
 
     /** PostgreSQL starts at the same time as the services that do not need it. */
-    private CompletableFuture<DatabaseUrls> startDatabases(UpSettings settings, Secrets secrets) {
-        CompletableFuture<DatabaseUrls> started = new CompletableFuture<>();
+    private CompletableFuture<InstanceDatabases> startDatabases(UpSettings settings, Secrets secrets) {
+        CompletableFuture<InstanceDatabases> started = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("databases").start(() -> {
             try {
-                started.complete(databases(settings, secrets));
+                started.complete(components.add(
+                        "PostgreSQL",
+                        InstanceDatabases.start(
+                                settings, secrets.postgresPassword(), progress, this::updateReadyFiles)));
             } catch (Throwable e) {
                 // The metadata service waits for the result, whatever it is.
                 started.completeExceptionally(e);
             }
         });
         return started;
-    }
-
-    private DatabaseUrls databases(UpSettings settings, Secrets secrets) throws IOException, InterruptedException {
-        if (!settings.roles().runs(ServiceRole.METADATA)) {
-            return settings.databases().orElse(DatabaseUrls.NONE);
-        }
-        if (settings.databases().isPresent()
-                && !EmbeddedPostgres.isOwn(
-                        folder.postgres(),
-                        secrets.postgresPassword(),
-                        settings.databases().get())) {
-            progress.print("using the databases in GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
-            return settings.databases().get();
-        }
-        return components
-                .add(
-                        "PostgreSQL",
-                        EmbeddedPostgres.start(
-                                folder.postgres(), secrets.postgresPassword(), System.getenv(), progress))
-                .urls();
     }
 
     private static Optional<InitialTenantCreator.InitialAccessKey> runFirstStart(
@@ -258,7 +249,23 @@ final class InstanceLifecycle {
         }
     }
 
-    private void removeReadyFiles() throws IOException {
+    private synchronized void setReadyFiles(ReadyInstanceEnvFiles files) throws IOException {
+        readyFiles = files;
+        files.write();
+    }
+
+    private synchronized void updateReadyFiles() {
+        try {
+            if (readyFiles != null) {
+                readyFiles.write();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private synchronized void removeReadyFiles() throws IOException {
+        readyFiles = null;
         Files.deleteIfExists(folder.pid());
         Files.deleteIfExists(folder.env());
         Files.deleteIfExists(folder.services());

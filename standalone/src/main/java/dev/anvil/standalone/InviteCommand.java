@@ -88,9 +88,13 @@ final class InviteCommand implements Callable<Integer> {
                 port(instance, InstanceVariableNames.ENDPOINT),
                 port(instance, InstanceVariableNames.S3_ENDPOINT),
                 clusterPort(instance),
-                new Invitations(folder).create(now, validity));
+                new Invitations(folder)
+                        .create(
+                                now,
+                                validity,
+                                "user " + System.getProperty("user.name", "unknown") + " of the machine"));
         Invitation invitation =
-                new Invitation("anvil join " + token.text(), now.plus(validity).toString());
+                new Invitation(token.command(), now.plus(validity).toString());
         output.show(
                 invitation,
                 () -> "On the other machine, run within " + HumanDurationFormat.format(validity) + ":\n\n  "

@@ -70,8 +70,9 @@ final class JoinCommand implements Callable<Integer> {
         joining.requireReachableNode();
         Map<String, String> cluster = joining.requestSettings();
         boolean written = false;
+        String databaseAccess;
         try {
-            joining.write(cluster);
+            databaseAccess = joining.write(cluster);
             written = true;
         } finally {
             if (!written) {
@@ -84,8 +85,7 @@ final class JoinCommand implements Callable<Integer> {
         } else {
             start(folder, settings.drives());
         }
-        System.out.println("This node uses the database through " + cluster.get("METADATA_ADDRS")
-                + ", and refuses requests while that node is stopped.");
+        System.out.println(databaseAccess);
         return 0;
     }
 

@@ -21,9 +21,9 @@ record NormalizedArguments(List<String> all) {
         String command = String.join(" ", words.subList(0, Math.min(3, words.size())));
         if (command.startsWith("admin bootstrap")) {
             words.removeFirst();
-        } else if (command.matches("admin nodes? invite")) {
+        } else if (command.matches("admin nodes? invite") || command.equals(MoveDatabaseCommand.NAME)) {
             words.subList(0, 3).clear();
-            words.addFirst(InviteCommand.NAME);
+            words.addFirst(command.endsWith("invite") ? InviteCommand.NAME : command);
         }
         if (words.isEmpty() || words.getFirst().startsWith("-") && !GLOBAL_OPTIONS.contains(words.getFirst())) {
             words.addFirst("up");

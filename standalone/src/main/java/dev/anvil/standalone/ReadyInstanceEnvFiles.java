@@ -16,18 +16,20 @@ import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The files that exist while the instance is ready, with everything that clients and other nodes need. */
 record ReadyInstanceEnvFiles(
         UpSettings settings,
         Secrets secrets,
-        DatabaseUrls databases,
-        Optional<InitialTenantCreator.InitialAccessKey> accessKey) {
+        Supplier<DatabaseUrls> databases,
+        Optional<InitialTenantCreator.InitialAccessKey> accessKey,
+        EnvFile services) {
     /**
      * Writes the process id first and the environment last, so that a program that waits for either file finds the rest
      * as well.
      */
-    void write(EnvFile services) throws IOException {
+    void write() throws IOException {
         DataFolder folder = settings.folder();
         services.write(folder.services());
         Path pid = folder.root().resolve(".anvil.pid.new");
@@ -53,9 +55,9 @@ record ReadyInstanceEnvFiles(
         });
         variables.put(InstanceVariableNames.REGION, settings.region().value());
         variables.put(InstanceVariableNames.NODE_REGION, settings.region().value());
-        if (!databases.equals(DatabaseUrls.NONE)) {
-            variables.put(InstanceVariableNames.GLOBAL_DATABASE_URL, databases.global());
-            variables.put(InstanceVariableNames.REGIONAL_DATABASE_URL, databases.regional());
+        DatabaseUrls urls = databases.get();
+        if (!urls.equals(DatabaseUrls.NONE)) {
+            variables.putAll(urls.variables());
         }
         variables.put(InstanceVariableNames.JWT_SECRET, secrets.jwt());
         variables.put(InstanceVariableNames.SECRET_ENCRYPTION_KEY, secrets.encryptionKey());

@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
             UpCommand.class,
             JoinCommand.class,
             InviteCommand.class,
+            MoveDatabaseCommand.class,
             MinioServerCommand.class,
             BootstrapCommand.class,
             ConsoleProcessCommand.class

@@ -71,7 +71,8 @@ final class Up implements AutoCloseable {
         return finished;
     }
 
-    private static Up run(Path data, Map<String, String> environment, List<String> arguments) throws IOException {
+    /** Starts any command. Its output is written to a file beside {@code data}. */
+    static Up run(Path data, Map<String, String> environment, List<String> arguments) throws IOException {
         Path output = data.resolveSibling(data.getFileName() + ".output");
         List<String> command =
                 new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow()));

@@ -16,7 +16,8 @@ import picocli.CommandLine.Command;
             "  anvil admin apps create --tenant acme --name web",
             "  anvil admin policies grant --tenant acme --app web --action 'object:*' --resource 'photos/*'",
             "",
-            "`anvil admin bootstrap` creates the first administrator for services that run without `anvil up`."
+            "`anvil admin bootstrap` creates the first administrator for services that run without `anvil up`.",
+            "`anvil admin database move URL` moves the databases of `anvil up` to a PostgreSQL server of their own."
         },
         subcommands = {
             RegionCommands.class,

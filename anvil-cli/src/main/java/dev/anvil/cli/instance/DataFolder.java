@@ -48,6 +48,11 @@ public record DataFolder(Path root) {
         return root.resolve("settings.env");
     }
 
+    /** The URLs of the databases after a move to a PostgreSQL server. The included one is then not started. */
+    public Path databases() {
+        return root.resolve("databases.env");
+    }
+
     /** The invitations of other machines that are still valid, one file each. */
     public Path invitations() {
         return root.resolve("invitations");

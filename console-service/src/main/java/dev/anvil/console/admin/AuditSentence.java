@@ -76,6 +76,7 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntryInfo e
             Map.entry("rebalance.pause", "paused the rebalancing"),
             Map.entry("rebalance.resume", "resumed the rebalancing"),
             Map.entry("keys.rotate", "encrypted all secrets with the key {subject}"),
+            Map.entry("node.invite", "created an invitation for a new node"),
             Map.entry("node.join", "added the node {subject}"),
             Map.entry("node.state UP", "returned the node {subject} to service"),
             Map.entry("node.state DRAINING", "started to drain the node {subject}"),

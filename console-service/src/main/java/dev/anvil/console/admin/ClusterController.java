@@ -60,7 +60,15 @@ final class ClusterController {
         model.addAttribute("space", DriveSpace.of(nodes));
         model.addAttribute("redundancy", FailureTolerance.of(nodes).orElse(null));
         model.addAttribute("loopback", cluster.clusterAddress().startsWith("/ip4/127."));
+        model.addAttribute("canInvite", client.administration(session).canInviteNodes());
         return "admin/cluster";
+    }
+
+    /** Returns the part of the dialog "Add a node" that contains the command for the other machine. */
+    @PostMapping("/admin/cluster/invitations")
+    String invite(ConsoleSession session, Model model) {
+        model.addAttribute("command", client.administration(session).inviteNode());
+        return "admin/node :: invitation";
     }
 
     /** Returns the content of the dialog that confirms the draining of a node. */

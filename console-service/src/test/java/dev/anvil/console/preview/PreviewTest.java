@@ -74,8 +74,10 @@ class PreviewTest {
     @ParameterizedTest
     @ValueSource(strings = {"- a\n", "- - - - a\n", "|1|2|3\n"})
     void markdownWithVeryManyBlocksIsShownAsText(String line) {
-        assertThat(MarkdownRenderer.render("|a|b|c\n|-|-|-\n" + line.repeat(100))).isPresent();
-        assertThat(MarkdownRenderer.render("|a|b|c\n|-|-|-\n" + line.repeat(12_000))).isEmpty();
+        assertThat(MarkdownRenderer.render("|a|b|c\n|-|-|-\n" + line.repeat(100)))
+                .isPresent();
+        assertThat(MarkdownRenderer.render("|a|b|c\n|-|-|-\n" + line.repeat(12_000)))
+                .isEmpty();
     }
 
     @Test

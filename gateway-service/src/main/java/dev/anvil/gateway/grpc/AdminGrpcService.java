@@ -7,6 +7,7 @@ import dev.anvil.admin.v1.CreateTenantBucketRequest;
 import dev.anvil.admin.v1.GetCallerResponse;
 import dev.anvil.admin.v1.ImportIdentityRequest;
 import dev.anvil.admin.v1.ImportIdentityResponse;
+import dev.anvil.admin.v1.InviteNodeResponse;
 import dev.anvil.admin.v1.ListTenantRequestsRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
 import dev.anvil.admin.v1.TestPolicyResponse;
@@ -29,6 +30,8 @@ import dev.anvil.metadata.v1.DeleteBucketResponse;
 import dev.anvil.metadata.v1.FindRequestsRequest;
 import dev.anvil.metadata.v1.GetAppRequest;
 import dev.anvil.metadata.v1.LookUpBucketRequest;
+import dev.anvil.metadata.v1.NoteChangeRequest;
+import dev.anvil.metadata.v1.NoteChangeResponse;
 import dev.anvil.metadata.v1.PolicyRequest;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
 import dev.anvil.metadata.v1.PutReplicationRequest;
@@ -37,12 +40,15 @@ import dev.anvil.model.AdminRole;
 import dev.anvil.model.BucketName;
 import dev.anvil.policy.PublicReadPolicyEditor;
 import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
+import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -51,6 +57,8 @@ import java.util.function.Function;
  * gateway's caches, so that a change is visible at once.
  */
 final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncService {
+    private static final Duration INVITATION_VALIDITY = Duration.ofMinutes(15);
+
     private final AdminBackendClients backends;
     private final CatalogueChangeListeners changes;
     private final PolicyExplainer policyExplainer;
@@ -62,6 +70,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private final DamagedBlobFinder damagedBlobFinder;
     private final OrphanedShardFinder orphanedShardFinder;
     private final NodeDrainAndRemovalHandler nodes;
+    private final Optional<NodeInviter> inviter;
 
     /** See {@link AdministratorIamExecutor#execute}. */
     interface IamExecutor {
@@ -77,6 +86,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
             IdentityProviderAdministration identityProviders,
             IdentityImporter identityImporter,
             SettingAdministration settings,
+            Optional<NodeInviter> inviter,
             BiFunction<dev.anvil.catalogue.bucket.Bucket, ReplicationTarget, ReplicationTarget> targetPreparer) {
         this.damagedBlobFinder = new DamagedBlobFinder(storageNodes);
         this.orphanedShardFinder = new OrphanedShardFinder(storageNodes);
@@ -85,6 +95,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         this.identityProviders = identityProviders;
         this.identityImporter = identityImporter;
         this.settings = settings;
+        this.inviter = inviter;
         this.targetPreparer = targetPreparer;
         this.nodes = new NodeDrainAndRemovalHandler(backends);
         this.backends = backends;
@@ -204,6 +215,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
                 AdminServiceGrpc.getGetClusterViewMethod(),
                 r -> backends.membership().getView(r));
         methods.change(AdminServiceGrpc.getSetNodeStateMethod(), nodes::setState);
+        methods.change(AdminServiceGrpc.getInviteNodeMethod(), _ -> inviteNode());
         methods.view(AdminServiceGrpc.getCountNodeShardsMethod(), r -> nodes.countShards(r.getNodeId()));
 
         methods.view(
@@ -230,8 +242,24 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         return methods.build();
     }
 
-    private static GetCallerResponse caller() {
+    private InviteNodeResponse inviteNode() {
+        NodeInviter allowed = inviter.orElseThrow(() -> new ServiceFailure(
+                ServiceFailure.Kind.PRECONDITION,
+                "INVITATIONS_DISABLED",
+                "this node creates invitations only on its machine: run `anvil admin nodes invite` there"));
+        NoteChangeResponse _ = backends.audit()
+                .noteChange(NoteChangeRequest.newBuilder()
+                        .setAction("node.invite")
+                        .setSubject("cluster")
+                        .build());
+        return InviteNodeResponse.newBuilder()
+                .setCommand(allowed.invite(ApiCaller.current().description(), INVITATION_VALIDITY))
+                .build();
+    }
+
+    private GetCallerResponse caller() {
         return GetCallerResponse.newBuilder()
+                .setCanInviteNodes(inviter.isPresent() && ApiCaller.current().adminRole() == AdminRole.SUPER_ADMIN)
                 .setTenant(ApiCaller.current().app().tenant().name())
                 .setAdminRole(
                         switch (ApiCaller.current().adminRole()) {

@@ -20,6 +20,8 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyServerBuilder;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -77,6 +79,7 @@ class ApiConfiguration {
             ProviderDiagnostics diagnostics,
             List<StoredSettingSchema<?>> settingTypes,
             StoredSettingCache storedSettings,
+            ObjectProvider<NodeInviter> inviter,
             TargetBucketPreparer targetBuckets) {
 
         return new AdminGrpcService(
@@ -88,6 +91,7 @@ class ApiConfiguration {
                 new IdentityProviderAdministration(actions, diagnostics),
                 importer,
                 new SettingAdministration(settingTypes, storedSettings),
+                Optional.ofNullable(inviter.getIfAvailable()),
                 targetBuckets::prepare);
     }
 

@@ -169,6 +169,7 @@ final class MemoryApi implements AutoCloseable {
                         new IdentityProviderAdministration(new TenantIamClient(identities), new NoReports()),
                         new IdentityImporter(new TenantIamClient(identities), identities),
                         new SettingAdministration(List.of(), new StoredSettingCache(List::of, () -> 0)),
+                        Optional.empty(),
                         (_, target) -> target))
                 .intercept(new BearerInterceptor(
                         tokens,

@@ -8,6 +8,7 @@ import dev.anvil.admin.v1.CreateTenantBucketRequest;
 import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
 import dev.anvil.admin.v1.GetCallerRequest;
 import dev.anvil.admin.v1.ImportIdentityRequest;
+import dev.anvil.admin.v1.InviteNodeRequest;
 import dev.anvil.admin.v1.ListIdentityProvidersRequest;
 import dev.anvil.admin.v1.ListTenantRequestsRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
@@ -387,6 +388,15 @@ public final class AdminServiceClient {
     public AppAdminRole role() {
         return AppAdminRole.of(
                 withDeadline().getCaller(GetCallerRequest.getDefaultInstance()).getAdminRole());
+    }
+
+    public boolean canInviteNodes() {
+        return withDeadline().getCaller(GetCallerRequest.getDefaultInstance()).getCanInviteNodes();
+    }
+
+    /** Returns the command with which another machine joins the cluster. */
+    public String inviteNode() {
+        return withDeadline().inviteNode(InviteNodeRequest.getDefaultInstance()).getCommand();
     }
 
     /** Returns the name of the tenant that the caller belongs to. */

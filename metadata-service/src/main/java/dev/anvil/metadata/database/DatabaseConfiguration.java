@@ -18,8 +18,12 @@ import org.springframework.context.annotation.Configuration;
 class DatabaseConfiguration {
     @Bean
     PostgresPoolFactory postgresPool(
-            DatabaseSettings settings, ObjectProvider<MeterRegistry> meters, InstantSource clock) {
-        return new PostgresPoolFactory(settings, meters.getIfUnique(), clock);
+            DatabaseSettings settings,
+            ObjectProvider<MovedDatabaseUrls> moved,
+            ObjectProvider<MeterRegistry> meters,
+            InstantSource clock) {
+        return new PostgresPoolFactory(
+                settings, moved.getIfAvailable(() -> MovedDatabaseUrls.NONE), meters.getIfUnique(), clock);
     }
 
     @Bean

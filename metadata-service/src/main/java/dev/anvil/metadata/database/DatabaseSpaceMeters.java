@@ -27,10 +27,15 @@ final class DatabaseSpaceMeters implements MeterBinder {
                 .description("Whether additions are refused, because the file system of a database is nearly full")
                 .register(registry);
         if (Files.exists(folder.resolve(PID_FILE))) {
-            Gauge.builder("anvil.database.free", folder, data -> data.toFile().getUsableSpace())
+            Gauge.builder("anvil.database.free", folder, DatabaseSpaceMeters::freeBytes)
                     .description("The free space of the file system with the databases")
                     .baseUnit(BaseUnits.BYTES)
                     .register(registry);
         }
+    }
+
+    /** Has no value after the databases have moved to another server. */
+    private static double freeBytes(Path data) {
+        return Files.exists(data.resolve(PID_FILE)) ? data.toFile().getUsableSpace() : Double.NaN;
     }
 }

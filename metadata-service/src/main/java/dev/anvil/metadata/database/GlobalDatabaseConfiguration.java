@@ -20,7 +20,7 @@ class GlobalDatabaseConfiguration {
     @Bean
     @Global
     UnpooledConnectionFactory globalDirectConnections(DatabaseSettings settings, PostgresPoolFactory pool) {
-        return pool.directConnections("GLOBAL_DATABASE_URL", settings.globalUrl());
+        return pool.directConnections(Schema.GLOBAL, "GLOBAL_DATABASE_URL", settings.globalUrl());
     }
 
     @Bean

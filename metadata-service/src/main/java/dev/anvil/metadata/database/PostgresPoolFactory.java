@@ -2,20 +2,17 @@ package dev.anvil.metadata.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.util.DriverDataSource;
 import dev.anvil.runtime.setting.PostgresUrl;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Properties;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.Driver;
 import org.postgresql.PGProperty;
-import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 /**
  * Opens the connection pool of one database after migrating its schema. Until all beans exist, it waits for an
@@ -40,13 +37,16 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
     private static final String DISABLE_JIT = "set jit = off";
 
     private final DatabaseSettings settings;
+    private final MovedDatabaseUrls moved;
     private final @Nullable MeterRegistry meters;
     private final InstantSource clock;
     private volatile boolean starting = true;
 
-    PostgresPoolFactory(DatabaseSettings settings, @Nullable MeterRegistry meters, InstantSource clock) {
+    PostgresPoolFactory(
+            DatabaseSettings settings, MovedDatabaseUrls moved, @Nullable MeterRegistry meters, InstantSource clock) {
         settings.validate();
         this.settings = settings;
+        this.moved = moved;
         this.meters = meters;
         this.clock = clock;
     }
@@ -61,9 +61,10 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
     }
 
     FailFastDataSource open(Schema schema, String variable, String url, DatabaseWritabilityCheck check) {
-        PostgresUrl address = PostgresUrl.parse(variable, url);
-        StartupDatabaseRetry wait = new StartupDatabaseRetry(variable, address, clock);
+        Supplier<PostgresUrl> address = address(schema, variable, url);
+        StartupDatabaseRetry wait = new StartupDatabaseRetry(variable, address.get(), clock);
         migrate(schema, address, wait);
+
         HikariConfig config = new HikariConfig();
         config.setPoolName(schema.name().toLowerCase(Locale.ROOT));
         config.setMaximumPoolSize(settings.poolSize());
@@ -81,75 +82,57 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
                                 settings.statementTimeout().multipliedBy(2).toMillis(),
                                 PREFER_INDEXES,
                                 DISABLE_JIT));
-        config.addDataSourceProperty(PGProperty.CONNECT_TIMEOUT.getName(), seconds(settings.connectionTimeout()));
-        config.addDataSourceProperty(PGProperty.LOGIN_TIMEOUT.getName(), seconds(settings.connectionTimeout()));
         // If the server disappears without closing the connection, stop waiting after the longest allowed statement.
-        config.addDataSourceProperty(
-                PGProperty.SOCKET_TIMEOUT.getName(),
-                seconds(settings.statementTimeout().plusSeconds(5)));
-        config.addDataSourceProperty(PGProperty.TCP_KEEP_ALIVE.getName(), "true");
-        // With several hosts, a former standby may be the primary a moment later.
-        config.addDataSourceProperty(PGProperty.HOST_RECHECK_SECONDS.getName(), String.valueOf(HOST_RECHECK_SECONDS));
-        config.addDataSourceProperty(PGProperty.REWRITE_BATCHED_INSERTS.getName(), "true");
-        config.addDataSourceProperty(PGProperty.APPLICATION_NAME.getName(), "anvil-metadata");
-        WriteGuardedDataSource connections = new WriteGuardedDataSource(
-                new DriverDataSource(
-                        address.jdbcUrl(), null, config.getDataSourceProperties(), address.user(), address.password()),
-                check);
+        Properties pooled = withTimeouts(
+                settings.connectionTimeout(), settings.statementTimeout().plusSeconds(5));
+        PGProperty.REWRITE_BATCHED_INSERTS.set(pooled, true);
+        WriteGuardedDataSource connections =
+                new WriteGuardedDataSource(new CurrentServerDataSource(address, pooled), check);
         config.setDataSource(connections);
         if (meters != null) {
             config.setMetricRegistry(meters);
         }
-        PGSimpleDataSource healthChecks = directDataSource(address);
-        int timeoutSeconds = (int) Math.max(1, settings.healthCheckTimeout().toSeconds());
-        healthChecks.setConnectTimeout(timeoutSeconds);
-        healthChecks.setLoginTimeout(timeoutSeconds);
-        healthChecks.setSocketTimeout(timeoutSeconds);
-        healthChecks.setApplicationName("anvil-metadata-pulse");
+        Properties checking = withTimeouts(settings.healthCheckTimeout(), settings.healthCheckTimeout());
+        PGProperty.APPLICATION_NAME.set(checking, DatabaseSessionNames.HEALTH_CHECK);
+        DataSource healthChecks = new CurrentServerDataSource(address, checking);
         return new FailFastDataSource(
                 new HikariDataSource(config), connections, healthChecks::getConnection, wait, () -> starting);
     }
 
     /** Uses its own connection, because migrations may take longer than the statement timeout. */
-    private void migrate(Schema schema, PostgresUrl address, StartupDatabaseRetry wait) {
-        DataSource dataSource = migrationDataSource(address);
+    private void migrate(Schema schema, Supplier<PostgresUrl> address, StartupDatabaseRetry wait) {
+        DataSource dataSource = new CurrentServerDataSource(address, properties(settings.connectionTimeout()));
         wait.retryUntilReachable(() -> {
             schema.migrate(dataSource);
             return schema;
         });
     }
 
-    /**
-     * Sets the options as connection properties. In the URL, as in {@link #directDataSource}, they would slow down
-     * Flyway, which searches the URL for passwords to mask.
-     */
-    private DataSource migrationDataSource(PostgresUrl address) {
+    UnpooledConnectionFactory directConnections(Schema schema, String variable, String url) {
+        DataSource dataSource =
+                new CurrentServerDataSource(address(schema, variable, url), properties(settings.connectionTimeout()));
+        return dataSource::getConnection;
+    }
+
+    private Supplier<PostgresUrl> address(Schema schema, String variable, String url) {
+        return () -> PostgresUrl.parse(variable, moved.of(schema).orElse(url));
+    }
+
+    private static Properties withTimeouts(Duration connecting, Duration answering) {
+        Properties properties = properties(connecting);
+        PGProperty.LOGIN_TIMEOUT.set(properties, seconds(connecting));
+        PGProperty.SOCKET_TIMEOUT.set(properties, seconds(answering));
+        return properties;
+    }
+
+    private static Properties properties(Duration connectTimeout) {
         Properties properties = new Properties();
-        PGProperty.CONNECT_TIMEOUT.set(properties, seconds(settings.connectionTimeout()));
+        PGProperty.CONNECT_TIMEOUT.set(properties, seconds(connectTimeout));
         PGProperty.TCP_KEEP_ALIVE.set(properties, true);
+        // With several hosts, a former standby may be the primary a moment later.
         PGProperty.HOST_RECHECK_SECONDS.set(properties, HOST_RECHECK_SECONDS);
-        PGProperty.APPLICATION_NAME.set(properties, "anvil-metadata");
-        SimpleDriverDataSource source =
-                new SimpleDriverDataSource(new Driver(), address.jdbcUrl(), address.user(), address.password());
-        source.setConnectionProperties(properties);
-        return source;
-    }
-
-    UnpooledConnectionFactory directConnections(String variable, String url) {
-        return directDataSource(PostgresUrl.parse(variable, url))::getConnection;
-    }
-
-    private PGSimpleDataSource directDataSource(PostgresUrl address) {
-        PGSimpleDataSource dataSource = new PGSimpleDataSource();
-        dataSource.setUrl(address.jdbcUrl());
-        dataSource.setUser(address.user());
-        dataSource.setPassword(address.password());
-        dataSource.setConnectTimeout(
-                (int) Math.max(1, settings.connectionTimeout().toSeconds()));
-        dataSource.setTcpKeepAlive(true);
-        dataSource.setHostRecheckSeconds(HOST_RECHECK_SECONDS);
-        dataSource.setApplicationName("anvil-metadata");
-        return dataSource;
+        PGProperty.APPLICATION_NAME.set(properties, DatabaseSessionNames.REQUESTS);
+        return properties;
     }
 
     private static String seconds(Duration duration) {

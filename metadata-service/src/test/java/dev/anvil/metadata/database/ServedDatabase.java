@@ -16,7 +16,8 @@ public final class ServedDatabase implements AutoCloseable {
 
     public ServedDatabase(Schema schema, int connections, String url) {
         DatabaseSettings settings = new DatabaseSettings(url, "", "", connections, TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT);
-        pool = new PostgresPoolFactory(settings, null, InstantSource.system()).open(schema, "GLOBAL_DATABASE_URL", url);
+        pool = new PostgresPoolFactory(settings, MovedDatabaseUrls.NONE, null, InstantSource.system())
+                .open(schema, "GLOBAL_DATABASE_URL", url);
     }
 
     public DataSource dataSource() {

@@ -18,7 +18,8 @@ class WriteGuardedDataSourceIT {
         AtomicBoolean permitted = new AtomicBoolean();
         String url = TestPostgres.empty().url();
         DatabaseSettings settings = new DatabaseSettings(url, "", "", 4, TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT);
-        try (FailFastDataSource pool = new PostgresPoolFactory(settings, null, InstantSource.system())
+        try (FailFastDataSource pool = new PostgresPoolFactory(
+                        settings, MovedDatabaseUrls.NONE, null, InstantSource.system())
                 .open(Schema.REGIONAL, "REGIONAL_DATABASE_URL", url, _ -> permitted.get())) {
             JdbcClient jdbc = JdbcClient.create(pool);
             assertThat(jdbc.sql("select count(*) from bucket")

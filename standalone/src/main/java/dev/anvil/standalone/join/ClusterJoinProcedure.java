@@ -3,10 +3,13 @@ package dev.anvil.standalone.join;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.standalone.database.DirectDatabaseAccessCheck;
 import dev.anvil.standalone.join.InvitationKey.Sender;
 import dev.anvil.standalone.join.PortProbe.UdpResult;
 import dev.anvil.standalone.join.rpc.JoinClient;
+import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -16,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The steps before this machine starts as a node of the cluster that has invited it. */
 public final class ClusterJoinProcedure {
@@ -87,18 +91,42 @@ public final class ClusterJoinProcedure {
         return new InetSocketAddress(address.host(), address.port());
     }
 
-    /** Stores the settings of the cluster, so that {@code anvil up} starts the node. */
-    public void write(Map<String, String> cluster) throws IOException {
+    /**
+     * Stores the settings of the cluster, so that {@code anvil up} starts the node. Returns a message that says how the
+     * node reaches the databases.
+     */
+    public String write(Map<String, String> cluster) throws IOException {
         Map<String, String> secrets = new HashMap<>(cluster);
         secrets.keySet().retainAll(NewNodeEnvironmentVariables.SECRETS);
         Map<String, String> others = new HashMap<>(cluster);
         others.keySet().removeAll(NewNodeEnvironmentVariables.SECRETS);
+        others.keySet().removeAll(DatabaseUrls.NONE.variables().keySet());
         others.put(
                 PersistedStartOptions.NETWORK, settings.network().orElseThrow().host());
+        Files.createDirectories(settings.folder().root());
+        Optional<DatabaseUrls> databases = DatabaseUrls.of(cluster);
+        Optional<String> obstacle = obstacleToMetadataRole(databases);
+        if (obstacle.isEmpty()) {
+            others.remove(PersistedStartOptions.ROLES);
+            new EnvFile(databases.orElseThrow().variables())
+                    .write(settings.folder().databases());
+        }
         // The options of this command.
         others.putAll(settings.remembered().values());
-        Files.createDirectories(settings.folder().root());
         new EnvFile(secrets).write(settings.folder().secrets());
         new PersistedStartOptions(others).write(settings.folder());
+        return obstacle.map(reason -> "This node uses the database through "
+                        + cluster.get(NewNodeEnvironmentVariables.METADATA_ADDRESSES)
+                        + ", and refuses requests while that node is stopped. The reason: " + reason + ".")
+                .orElse("This node connects to PostgreSQL itself.");
+    }
+
+    private Optional<String> obstacleToMetadataRole(Optional<DatabaseUrls> databases) {
+        if (!settings.roles().runs(ServiceRole.METADATA)) {
+            return Optional.of("its roles do not include metadata");
+        }
+        return databases.isEmpty()
+                ? Optional.of("the databases are on that machine; `anvil admin database move` there changes this")
+                : DirectDatabaseAccessCheck.obstacle(databases.get());
     }
 }

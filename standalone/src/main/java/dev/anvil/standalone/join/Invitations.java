@@ -19,9 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The invitations that are still valid, one file each in the data folder. Only users who can write there can invite.
- * They can read all secrets of the cluster anyway. A call that credentials of an administrator permit would return
- * these secrets to everybody who has stolen such credentials.
+ * The invitations that are still valid, one file each in the data folder. By default, only users who can write there
+ * can invite, because an invitation gives access to the secrets of the cluster, which those users can read anyway.
  */
 public final class Invitations {
     private static final String KEY = "KEY";
@@ -35,11 +34,11 @@ public final class Invitations {
         this.folder = instance.invitations();
     }
 
-    /** @param invitedBy the user of the operating system, for the audit log */
+    /** @param invitedBy the actor in the audit log */
     record Invitation(InvitationKey key, Instant expires, String invitedBy) {}
 
     /** Creates an invitation and returns its code. */
-    public byte[] create(Instant now, Duration validity) throws IOException {
+    public byte[] create(Instant now, Duration validity, String invitedBy) throws IOException {
         Files.createDirectories(folder);
         if (valid(now).size() >= MAX_VALID) {
             throw new ClientFailure(
@@ -51,7 +50,7 @@ public final class Invitations {
         new EnvFile(Map.of(
                         KEY, HexFormat.of().formatHex(key.key()),
                         EXPIRES, now.plus(validity).toString(),
-                        INVITED_BY, System.getProperty("user.name", "unknown")))
+                        INVITED_BY, invitedBy))
                 .write(file(key.id()));
         // The administrator of the machine may have created it, and the instance runs as another user.
         UserPrincipal owner = Files.getOwner(folder.toAbsolutePath().getParent());

@@ -10,13 +10,14 @@ import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Gives the settings of the cluster to a machine that was invited and can be reached. */
 public final class JoinRequestHandler {
     static final String UNREACHABLE = "UNREACHABLE_PORTS";
 
     private final Invitations invitations;
-    private final Map<String, String> clusterSettings;
+    private final Supplier<Map<String, String>> clusterSettings;
     private final AuditTrail audit;
     private final InstantSource clock;
 
@@ -27,9 +28,12 @@ public final class JoinRequestHandler {
     }
 
     public JoinRequestHandler(
-            Invitations invitations, Map<String, String> clusterSettings, AuditTrail audit, InstantSource clock) {
+            Invitations invitations,
+            Supplier<Map<String, String>> clusterSettings,
+            AuditTrail audit,
+            InstantSource clock) {
         this.invitations = invitations;
-        this.clusterSettings = Map.copyOf(clusterSettings);
+        this.clusterSettings = clusterSettings;
         this.audit = audit;
         this.clock = clock;
     }
@@ -55,7 +59,7 @@ public final class JoinRequestHandler {
         if (!use(invitation)) {
             throw unknownInvitation();
         }
-        return answer(invitation, clusterSettings);
+        return answer(invitation, clusterSettings.get());
     }
 
     private boolean use(Invitation invitation) {

@@ -52,6 +52,10 @@ public record JoinToken(String host, int apiPort, int s3Port, int clusterPort, b
         return (int) checksum.getValue();
     }
 
+    public String command() {
+        return "anvil join " + text();
+    }
+
     public String text() {
         byte[] address = host.getBytes(StandardCharsets.UTF_8);
         int length = HEAD_BYTES + address.length;

@@ -2,6 +2,8 @@ package dev.anvil.standalone.join;
 
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.QuicMultiaddr;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
@@ -9,6 +11,7 @@ import dev.anvil.standalone.setting.UpSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,10 +24,16 @@ public final class NewNodeEnvironmentVariables {
             InstanceVariableNames.SECRET_ENCRYPTION_KEY,
             InstanceVariableNames.CLUSTER_SECRET);
 
+    static final String METADATA_ADDRESSES = "METADATA_ADDRS";
+
     private NewNodeEnvironmentVariables() {}
 
-    /** @param settings of a node that is in a network */
-    public static Map<String, String> forNewNode(UpSettings settings, Secrets secrets) {
+    /**
+     * @param settings of a node that is in a network
+     * @param databases their URLs, if they are not on the included server
+     */
+    public static Map<String, String> forNewNode(
+            UpSettings settings, Secrets secrets, Optional<DatabaseUrls> databases) {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put(InstanceVariableNames.JWT_SECRET, secrets.jwt());
         variables.put(InstanceVariableNames.SECRET_ENCRYPTION_KEY, secrets.encryptionKey());
@@ -34,13 +43,14 @@ public final class NewNodeEnvironmentVariables {
                 "BOOTSTRAP_ADDRS",
                 joined(Stream.concat(settings.cluster().announced().stream(), settings.cluster().bootstrap().stream())
                         .map(QuicMultiaddr::text)));
-        // PostgreSQL accepts only local connections, so the new node uses the catalogue through this one.
+        databases.ifPresent(urls -> variables.putAll(urls.variables()));
+        // If the new node cannot connect to PostgreSQL, it uses the catalogue through this one.
         List<HostPort> metadata = settings.roles().runs(ServiceRole.METADATA)
                 ? List.of(settings.nodeAddress().orElseThrow())
                 : settings.roles().metadata();
-        variables.put("METADATA_ADDRS", joined(metadata.stream().map(HostPort::toString)));
+        variables.put(METADATA_ADDRESSES, joined(metadata.stream().map(HostPort::toString)));
         variables.put(
-                "ANVIL_ROLES",
+                PersistedStartOptions.ROLES,
                 joined(Stream.of(ServiceRole.values())
                         .filter(role -> role != ServiceRole.METADATA)
                         .map(ServiceRole::toString)));

@@ -18,7 +18,7 @@ public record AuditLogClient(Supplier<ManagedChannel> metadata) {
         ManagedChannel channel = metadata.get();
         try {
             NoteChangeResponse _ = AuditLogGrpc.newBlockingStub(channel)
-                    .withInterceptors(AuditActorContext.clientInterceptor("user " + actor + " of the machine"))
+                    .withInterceptors(AuditActorContext.clientInterceptor(actor))
                     .noteChange(NoteChangeRequest.newBuilder()
                             .setAction("node.join")
                             .setSubject(node)

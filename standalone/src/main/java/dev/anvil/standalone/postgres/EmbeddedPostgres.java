@@ -2,6 +2,7 @@ package dev.anvil.standalone.postgres;
 
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.setting.PostgresUrl;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.PortCheck;
@@ -84,6 +85,14 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return new EmbeddedPostgres(folder, tools, urls(port, password), reserve, space);
     }
 
+    /** Stops the server if an instance that was killed has left it running. */
+    public static void stopIfOrphaned(Path root, Map<String, String> environment)
+            throws IOException, InterruptedException {
+        PostgresFolder folder = new PostgresFolder(root);
+        PostgresTools tools = PostgresTools.in(PostgresBinaries.of(environment).unpacked(), folder);
+        var _ = new OrphanedPostgresServer(folder, tools).stop();
+    }
+
     /** Replaces the file at once, so that a full disk cannot leave a part of it. */
     private static void writeSettings(PostgresFolder folder, int port, boolean full) throws IOException {
         Path temporary = folder.settings().resolveSibling("anvil.conf.new");
@@ -102,6 +111,11 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return Files.exists(file)
                 && urls(Integer.parseInt(Files.readString(file).strip()), password)
                         .equals(urls);
+    }
+
+    /** Returns whether the URLs have the address of the server in this folder, whatever their password is. */
+    public static boolean hasAddress(Path root, DatabaseUrls urls) throws IOException {
+        return isOwn(root, PostgresUrl.parse("URL", urls.global()).password(), urls);
     }
 
     public DatabaseUrls urls() {

@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -64,7 +65,8 @@ final class AotContextGenerator extends ContextAotProcessor {
         UpSettings settings = UpSettings.read(new UpOptions(), Map.of());
         Secrets secrets = new Secrets("unused", "unused", "unused-cluster-secret", "unused");
         ServiceEnvironmentVariables variables = new ServiceEnvironmentVariables(settings, secrets);
-        ServiceLauncher services = new ServiceLauncher(variables, settings, new StartupProgress(System.out));
+        ServiceLauncher services =
+                new ServiceLauncher(variables, settings, new CompletableFuture<>(), new StartupProgress(System.out));
         DatabaseUrls databases = new DatabaseUrls("postgres://unused", "postgres://unused");
         List<HostPort> unused = List.of(new HostPort(ServiceEnvironmentVariables.LOOPBACK, 1));
         RequiredServiceAddresses addresses = new RequiredServiceAddresses(unused, unused, "");

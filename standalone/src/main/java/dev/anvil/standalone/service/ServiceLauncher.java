@@ -2,12 +2,14 @@ package dev.anvil.standalone.service;
 
 import dev.anvil.client.ClientFailure;
 import dev.anvil.gateway.GatewayApplication;
+import dev.anvil.gateway.grpc.NodeInviter;
 import dev.anvil.gateway.http.ReadinessCondition;
 import dev.anvil.gateway.http.oneport.InterNodeRelayTarget;
 import dev.anvil.gc.GcWorkerApplication;
 import dev.anvil.membership.MembershipApplication;
 import dev.anvil.membership.peer.KeyDerivedNodeId;
 import dev.anvil.metadata.MetadataApplication;
+import dev.anvil.metadata.database.MovedDatabaseUrls;
 import dev.anvil.metadata.peer.MembershipRegistration;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
@@ -17,6 +19,8 @@ import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.tls.ClusterTls;
+import dev.anvil.standalone.database.InstanceDatabases;
+import dev.anvil.standalone.join.ConsoleInvitations;
 import dev.anvil.standalone.join.Invitations;
 import dev.anvil.standalone.join.JoinRequestHandler;
 import dev.anvil.standalone.join.NewNodeEnvironmentVariables;
@@ -29,7 +33,6 @@ import dev.anvil.standalone.node.ClusterCertificates;
 import dev.anvil.standalone.node.InterNodeGrpcServer;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.AuditLogClient;
-import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
@@ -91,6 +94,7 @@ public final class ServiceLauncher implements AutoCloseable {
     private final ConsoleMetrics consoleMetrics = new ConsoleMetrics();
     private final ServiceEnvironmentVariables variables;
     private final UpSettings settings;
+    private final CompletableFuture<InstanceDatabases> databases;
     private final StartupProgress progress;
 
     /** The certificates for connections to other nodes, if they use TLS. */
@@ -100,7 +104,12 @@ public final class ServiceLauncher implements AutoCloseable {
     private final ServiceChannelFactory channels;
     private volatile boolean firstStartCompleted;
 
-    ServiceLauncher(ServiceEnvironmentVariables variables, UpSettings settings, StartupProgress progress) {
+    ServiceLauncher(
+            ServiceEnvironmentVariables variables,
+            UpSettings settings,
+            CompletableFuture<InstanceDatabases> databases,
+            StartupProgress progress) {
+        this.databases = databases;
         this.variables = variables;
         this.settings = settings;
         this.progress = progress;
@@ -113,11 +122,14 @@ public final class ServiceLauncher implements AutoCloseable {
     }
 
     public static ServiceLauncher start(
-            UpSettings settings, Secrets secrets, CompletableFuture<DatabaseUrls> databases, StartupProgress progress) {
+            UpSettings settings,
+            Secrets secrets,
+            CompletableFuture<InstanceDatabases> databases,
+            StartupProgress progress) {
         ServiceLauncher services =
-                new ServiceLauncher(new ServiceEnvironmentVariables(settings, secrets), settings, progress);
+                new ServiceLauncher(new ServiceEnvironmentVariables(settings, secrets), settings, databases, progress);
         try (ExecutorService executor = Executors.newFixedThreadPool(STOP_ORDER.size())) {
-            services.startAll(executor, databases);
+            services.startAll(executor);
             services.startNodeServer();
             services.classes.clear();
             return services;
@@ -127,11 +139,11 @@ public final class ServiceLauncher implements AutoCloseable {
         }
     }
 
-    private void startAll(ExecutorService executor, CompletableFuture<DatabaseUrls> databases) {
+    private void startAll(ExecutorService executor) {
         CompletableFuture<Optional<RunningService>> membership =
                 startIfEnabled(executor, MEMBERSHIP, variables::membership);
-        CompletableFuture<Optional<RunningService>> metadata =
-                startIfEnabled(executor, METADATA, () -> variables.metadata(databases.join()));
+        CompletableFuture<Optional<RunningService>> metadata = startIfEnabled(
+                executor, METADATA, () -> variables.metadata(databases.join().urls()));
         CompletableFuture<RequiredServiceAddresses> membershipAddress =
                 membership.thenApply(found -> requiredAddresses(found, Optional.empty()));
         CompletableFuture<RequiredServiceAddresses> allAddresses =
@@ -225,6 +237,9 @@ public final class ServiceLauncher implements AutoCloseable {
         if (name.equals(GATEWAY)) {
             RunningService.register(context, "firstStart", ReadinessCondition.class, () -> this::firstStartProblem);
         }
+        if (name.equals(METADATA)) {
+            RunningService.register(context, "movedDatabases", MovedDatabaseUrls.class, () -> databases.join()::of);
+        }
         settings.nodeAddress().ifPresent(address -> registerNetwork(name, context, address));
         if (roleOf(name) == settings.roles().managementService()) {
             Set<String> others = STOP_ORDER.stream()
@@ -257,6 +272,10 @@ public final class ServiceLauncher implements AutoCloseable {
                         () -> new InterNodeRelayTarget(tls.orElseThrow(), nodeServer::localAddress));
             }
             RunningService.register(context, "joinService", BindableService.class, this::joinService);
+            if (settings.invitesFromConsole()) {
+                RunningService.register(
+                        context, "nodeInviter", NodeInviter.class, () -> new ConsoleInvitations(settings));
+            }
             return;
         }
         if (name.equals(STORAGE)) {
@@ -277,7 +296,8 @@ public final class ServiceLauncher implements AutoCloseable {
     private JoinGrpcService joinService() {
         JoinRequestHandler admission = new JoinRequestHandler(
                 new Invitations(settings.folder()),
-                NewNodeEnvironmentVariables.forNewNode(settings, variables.secrets()),
+                () -> NewNodeEnvironmentVariables.forNewNode(
+                        settings, variables.secrets(), databases.join().external()),
                 new AuditLogClient(() -> channels.open(metadata()))::nodeJoined,
                 InstantSource.system());
         return new JoinGrpcService(admission::admit);

@@ -1,9 +1,16 @@
 package dev.anvil.standalone.setting;
 
+import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.metadata.database.Schema;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.PostgresUrl;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The {@code postgres://} URLs of the two databases, with URL-encoded passwords. */
 public record DatabaseUrls(String global, String regional) {
@@ -13,7 +20,24 @@ public record DatabaseUrls(String global, String regional) {
     private static final String GLOBAL = "GLOBAL_DATABASE_URL";
     private static final String REGIONAL = "REGIONAL_DATABASE_URL";
 
-    static Optional<DatabaseUrls> of(Map<String, String> environment) {
+    /** Returns empty if the file does not exist. */
+    public static Optional<DatabaseUrls> read(Path file) throws IOException {
+        if (Files.notExists(file)) {
+            return Optional.empty();
+        }
+        return Optional.of(of(EnvFile.read(file).values())
+                .orElseThrow(() -> new ClientFailure(file + " must contain " + GLOBAL + " and " + REGIONAL)));
+    }
+
+    public Map<String, String> variables() {
+        return new TreeMap<>(Map.of(GLOBAL, global, REGIONAL, regional));
+    }
+
+    public String of(Schema schema) {
+        return schema == Schema.GLOBAL ? global : regional;
+    }
+
+    public static Optional<DatabaseUrls> of(Map<String, String> environment) {
         Optional<SettingValueWithOrigin> global = SettingValueWithOrigin.of(environment, GLOBAL);
         Optional<SettingValueWithOrigin> regional = SettingValueWithOrigin.of(environment, REGIONAL);
         if (global.isEmpty() && regional.isEmpty()) {

@@ -26,7 +26,7 @@ public record PersistedStartOptions(Map<String, String> values) {
     static final String MANAGEMENT = "MANAGEMENT_BIND_ADDR";
     static final String CONSOLE = "CONSOLE_BIND_ADDR";
     static final String REGION = "REGION";
-    static final String ROLES = "ANVIL_ROLES";
+    public static final String ROLES = "ANVIL_ROLES";
 
     /** Other names of the same settings. */
     private static final Map<String, String> SYNONYMS = Map.of(API, "GRPC_BIND_ADDR", CLUSTER, "QUIC_BIND_ADDR");

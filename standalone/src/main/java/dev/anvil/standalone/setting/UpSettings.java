@@ -18,11 +18,13 @@ import java.util.stream.Stream;
  * these over defaults. All values are validated, except for whether ports are free.
  *
  * @param remembered what later starts use if they have no other options
+ * @param invitesFromConsole whether super-administrators can create invitations through the API
  * @param network the address at which other machines reach this node; empty if only this machine reaches it
  */
 public record UpSettings(
         DataFolder folder,
         PersistedStartOptions remembered,
+        boolean invitesFromConsole,
         Optional<NetworkAddress> network,
         HostPort api,
         HostPort s3,
@@ -71,6 +73,9 @@ public record UpSettings(
         UpSettings settings = new UpSettings(
                 folder,
                 remembered.with(options),
+                SettingValueWithOrigin.of(environment, "ANVIL_INVITE_FROM_CONSOLE")
+                        .map(SettingValueWithOrigin::isTrue)
+                        .orElse(false),
                 network,
                 network.map(address -> address.reachable(api)).orElse(api),
                 network.map(address -> address.reachable(s3)).orElse(s3),
@@ -121,6 +126,7 @@ public record UpSettings(
         return new UpSettings(
                 folder,
                 remembered,
+                invitesFromConsole,
                 network,
                 freeApi,
                 hasGateway ? PortCheck.free("--s3", s3, progress) : s3,

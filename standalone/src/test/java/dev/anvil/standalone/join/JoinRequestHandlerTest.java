@@ -40,7 +40,7 @@ class JoinRequestHandlerTest {
     @BeforeEach
     void create() {
         invitations = new Invitations(new DataFolder(data));
-        admission = new JoinRequestHandler(invitations, SETTINGS, (actor, node) -> audit.add(node), () -> now);
+        admission = new JoinRequestHandler(invitations, () -> SETTINGS, (actor, node) -> audit.add(node), () -> now);
     }
 
     /** Sends a request with the code. The ports are open if they listen with the greeting. */
@@ -75,7 +75,7 @@ class JoinRequestHandlerTest {
 
     @Test
     void invitedMachineGetsTheSettingsOnce() throws IOException {
-        byte[] code = invitations.create(now, VALIDITY);
+        byte[] code = invitations.create(now, VALIDITY, "ada");
         assertThat(joinWithOpenPorts(code).values()).isEqualTo(SETTINGS);
         assertThat(audit).hasSize(1);
         assertThatThrownBy(() -> joinWithOpenPorts(code))
@@ -85,7 +85,7 @@ class JoinRequestHandlerTest {
 
     @Test
     void unreachablePortsAreNamedAndTheInvitationRemainsValid() throws IOException {
-        byte[] code = invitations.create(now, VALIDITY);
+        byte[] code = invitations.create(now, VALIDITY, "ada");
         List<Integer> ports = freePorts();
         // Another server answers on the second port.
         try (PortProbeListener _ =
@@ -101,14 +101,14 @@ class JoinRequestHandlerTest {
 
     @Test
     void expiredInvitationIsRefused() throws IOException {
-        byte[] code = invitations.create(now, VALIDITY);
+        byte[] code = invitations.create(now, VALIDITY, "ada");
         now = now.plus(VALIDITY);
         assertThatThrownBy(() -> joinWithOpenPorts(code)).isInstanceOf(ServiceFailure.class);
     }
 
     @Test
     void requestsWithoutTheCodeAreRefused() throws IOException {
-        InvitationKey key = InvitationKey.of(invitations.create(now, VALIDITY));
+        InvitationKey key = InvitationKey.of(invitations.create(now, VALIDITY, "ada"));
         InvitationKey other = InvitationKey.of(new byte[JoinToken.CODE_BYTES]);
         byte[] request = new JoiningNodeAddresses("127.0.0.1", 1, 1, 1, GREETING)
                 .toMessage()
@@ -125,7 +125,7 @@ class JoinRequestHandlerTest {
 
     @Test
     void codeIsNotStored() throws IOException {
-        byte[] code = invitations.create(now, VALIDITY);
+        byte[] code = invitations.create(now, VALIDITY, "ada");
         try (Stream<Path> files = Files.list(new DataFolder(data).invitations())) {
             List<Path> all = files.toList();
             assertThat(all).hasSize(1);
@@ -137,10 +137,10 @@ class JoinRequestHandlerTest {
     @Test
     void numberOfInvitationsIsLimited() throws IOException {
         for (int i = 0; i < 16; i++) {
-            byte[] _ = invitations.create(now, VALIDITY);
+            byte[] _ = invitations.create(now, VALIDITY, "ada");
         }
-        assertThatThrownBy(() -> invitations.create(now, VALIDITY)).isInstanceOf(ClientFailure.class);
+        assertThatThrownBy(() -> invitations.create(now, VALIDITY, "ada")).isInstanceOf(ClientFailure.class);
         now = now.plus(VALIDITY);
-        assertThat(invitations.create(now, VALIDITY)).isNotEmpty();
+        assertThat(invitations.create(now, VALIDITY, "ada")).isNotEmpty();
     }
 }

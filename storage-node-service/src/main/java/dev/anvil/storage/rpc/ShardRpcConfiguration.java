@@ -1,8 +1,6 @@
 package dev.anvil.storage.rpc;
 
 import dev.anvil.runtime.memory.MemoryAccount;
-import dev.anvil.runtime.memory.MemoryArea;
-import dev.anvil.runtime.memory.MemoryBudget;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

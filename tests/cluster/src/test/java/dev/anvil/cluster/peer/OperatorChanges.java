@@ -102,6 +102,8 @@ public final class OperatorChanges implements AutoCloseable {
         return AdminServiceGrpc.getServiceDescriptor().getMethods().stream()
                 .map(MethodDescriptor::getBareMethodName)
                 .filter(name -> LOOKING.stream().noneMatch(name::startsWith))
+                // It needs a node in a network. ConsoleInvitationIT checks its entry.
+                .filter(name -> !name.equals("InviteNode"))
                 .collect(Collectors.toSet());
     }
 

@@ -1,0 +1,12 @@
+package dev.anvil.metadata.database;
+
+import java.util.Optional;
+
+/** Replaces the configured URLs while the service runs. Only {@code anvil up} has such a bean. */
+@FunctionalInterface
+public interface MovedDatabaseUrls {
+    MovedDatabaseUrls NONE = _ -> Optional.empty();
+
+    /** Returns the URL for new connections, or empty if the database has not moved. */
+    Optional<String> of(Schema schema);
+}

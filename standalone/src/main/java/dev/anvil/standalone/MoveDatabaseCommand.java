@@ -1,0 +1,124 @@
+package dev.anvil.standalone;
+
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.cli.instance.InstanceLock;
+import dev.anvil.cli.instance.InvokedCommandName;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.standalone.database.DatabaseMove;
+import dev.anvil.standalone.database.PostgresServerUrl;
+import dev.anvil.standalone.output.StartupProgress;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = MoveDatabaseCommand.NAME,
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Move the databases of a running instance from the included PostgreSQL to another server.",
+        footer = {
+            "",
+            "The instance serves requests while the rows are copied, and refuses them for a few seconds at the end. If"
+                    + " the command fails or is interrupted, the instance keeps the included PostgreSQL.",
+            "",
+            "Example:",
+            "  anvil admin database move 'postgres://anvil:PASSWORD@db.example.com:5432?sslmode=require'"
+        })
+final class MoveDatabaseCommand implements Callable<Integer> {
+    /** One argument for the parser, so that the help and the errors show the command as people type it. */
+    static final String NAME = "admin database move";
+
+    @Parameters(
+            paramLabel = "URL",
+            description =
+                    "The new server, PostgreSQL 15 or later: postgres://USER:PASSWORD@HOST:PORT. With -, it is read"
+                            + " from standard input, so that other users do not see the password in the list of processes.")
+    private String url = "";
+
+    @Option(
+            names = "--name-prefix",
+            paramLabel = "PREFIX",
+            defaultValue = "anvil",
+            description = "The databases are PREFIX_global and PREFIX_regional (default: ${DEFAULT-VALUE}). They are"
+                    + " created if they do not exist, and must be empty otherwise.")
+    private String namePrefix = "";
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            defaultValue = DataFolder.DEFAULT,
+            description = "The data folder of the instance (default: ${DEFAULT-VALUE}).")
+    private Path data = DataFolder.defaultPath(System.getenv());
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (!namePrefix.matches("[a-z][a-z0-9_]{0,49}")) {
+            throw new ClientFailure("--name-prefix is '" + namePrefix + "': use up to 50 characters of a-z, 0-9 and _,"
+                    + " beginning with a letter");
+        }
+        DataFolder folder = new DataFolder(data);
+        DatabaseUrls sources = includedDatabases(folder);
+        PostgresServerUrl server = PostgresServerUrl.parse(url.equals("-") ? firstLineOfInput() : url);
+        // Flyway would report each of its steps.
+        ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME))
+                .setLevel(ch.qos.logback.classic.Level.OFF);
+        Duration pause = new DatabaseMove(folder, sources, server, namePrefix, new StartupProgress(System.out)).run();
+        System.out.printf(Locale.ROOT, """
+                The instance now uses PostgreSQL at %s. Requests were refused for %.1f s.
+                %s has the URLs for later starts; add it to your backup of the secrets.
+                %s is no longer used. Delete it when the new server has a backup.
+                For nodes that have joined earlier, see "Moving the databases" in docs/operations/scaling.md.
+                """, server, pause.toMillis() / 1e3, folder.databases(), folder.postgres());
+        return 0;
+    }
+
+    private static String firstLineOfInput() throws IOException {
+        if (System.console() != null && System.console().isTerminal()) {
+            return new String(Objects.requireNonNullElse(System.console().readPassword("URL: "), new char[0]));
+        }
+        return Objects.toString(
+                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine(), "");
+    }
+
+    private static DatabaseUrls includedDatabases(DataFolder folder) throws IOException {
+        if (Files.exists(folder.root())) {
+            requireOwner(folder);
+        }
+        if (!Files.exists(folder.env()) || InstanceLock.holder(folder).isEmpty()) {
+            throw new ClientFailure("no running instance in " + folder + ": start it with `"
+                    + InvokedCommandName.asTyped() + " up --detach --data " + folder + "`");
+        }
+        DatabaseUrls urls = DatabaseUrls.of(EnvFile.read(folder.env()).values())
+                .orElseThrow(() -> new ClientFailure(
+                        "this node has no database: run the command on the first machine of the cluster"));
+        if (!EmbeddedPostgres.hasAddress(folder.postgres(), urls)) {
+            throw new ClientFailure("the instance does not use the included PostgreSQL, but the server at "
+                    + PostgresServerUrl.parse(urls.regional()) + ": move its databases with the tools of PostgreSQL");
+        }
+        return urls;
+    }
+
+    /** The instance could not read a file that another user has written. */
+    private static void requireOwner(DataFolder folder) throws IOException {
+        Path file = Files.exists(folder.lock()) ? folder.lock() : folder.root();
+        if (!Files.getAttribute(file, "unix:uid").equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"))) {
+            throw new ClientFailure("run this command as the user of the instance: sudo -u "
+                    + Files.getOwner(file).getName() + " " + InvokedCommandName.asTyped() + " " + NAME + " ...");
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dev.anvil.standalone.database;
+
+import java.sql.SQLException;
+import java.util.Set;
+
+/** Triggers that record each deleted and inserted row of the source during a move. An update is one of each. */
+final class ChangeLogTriggers {
+    /** Returns and removes the changes of all transactions that the current snapshot contains. */
+    static final String TAKE_CHANGES = "delete from anvil_move.change returning table_name, added, row_text";
+
+    private static final String CREATE = """
+            create schema anvil_move;
+            create table anvil_move.change (table_name text not null, added integer not null, row_text text not null);
+            create function anvil_move.record_change() returns trigger language plpgsql as $$
+            begin
+                if tg_op <> 'INSERT' then insert into anvil_move.change values (tg_argv[0], -1, old::text); end if;
+                if tg_op <> 'DELETE' then insert into anvil_move.change values (tg_argv[0], 1, new::text); end if;
+                return null;
+            end $$""";
+
+    /** Requests wait while a statement waits for a lock. Autovacuum gives way after {@code deadlock_timeout}. */
+    private static final String SHORT_WAITS = "set lock_timeout = '400ms'; set deadlock_timeout = '100ms'";
+
+    private static final Set<String> LOCK_FAILURES = Set.of("55P03", "40P01");
+    private static final int MAX_ATTEMPTS = 60;
+    private static final long PAUSE_MILLIS = 500;
+
+    private ChangeLogTriggers() {}
+
+    static void install(PostgresSession source) throws SQLException, InterruptedException {
+        source.execute(CREATE);
+        for (CopiedTable table : CopiedTable.allOf(source)) {
+            changeTable(
+                    source,
+                    "create trigger anvil_move after insert or update or delete on %1$s".formatted(table.name())
+                            + " for each row execute function anvil_move.record_change('" + table.name() + "')");
+        }
+    }
+
+    static void remove(PostgresSession source) throws SQLException, InterruptedException {
+        for (String table : source.column("select tgrelid::regclass from pg_trigger where tgname = 'anvil_move'")) {
+            changeTable(source, "drop trigger anvil_move on " + table);
+        }
+        source.execute("drop schema if exists anvil_move cascade");
+    }
+
+    /** Locks one table at a time, because locks on several would deadlock with the transactions of requests. */
+    private static void changeTable(PostgresSession source, String statement)
+            throws SQLException, InterruptedException {
+        source.execute(SHORT_WAITS);
+        for (int attempt = 1; ; attempt++) {
+            try {
+                source.execute(statement);
+                source.execute("reset lock_timeout");
+                return;
+            } catch (SQLException e) {
+                if (attempt == MAX_ATTEMPTS || !LOCK_FAILURES.contains(String.valueOf(e.getSQLState()))) {
+                    throw e;
+                }
+                Thread.sleep(PAUSE_MILLIS);
+            }
+        }
+    }
+}

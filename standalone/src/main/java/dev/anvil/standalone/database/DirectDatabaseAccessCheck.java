@@ -1,0 +1,34 @@
+package dev.anvil.standalone.database;
+
+import dev.anvil.model.FailureMessage;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** Decides whether a joining node can run a metadata service of its own. */
+public final class DirectDatabaseAccessCheck {
+    /** With the default size of the pools: two of 16, two health checks, and the session for notifications. */
+    private static final int CONNECTIONS_PER_SERVICE = 35;
+
+    private DirectDatabaseAccessCheck() {}
+
+    /** Returns why this machine cannot use the databases, or empty if it can. */
+    public static Optional<String> obstacle(DatabaseUrls urls) {
+        try (PostgresSession _ = PostgresSession.open(urls.global());
+                PostgresSession regional = PostgresSession.open(urls.regional())) {
+            long services = regional.metadataServices();
+            if (services == 0) {
+                return Optional.of("at the address of the database, this machine finds a server that no node uses");
+            }
+            long needed =
+                    (services + 1) * CONNECTIONS_PER_SERVICE + regional.number("show superuser_reserved_connections");
+            long allowed = regional.number("show max_connections");
+            return needed <= allowed
+                    ? Optional.empty()
+                    : Optional.of("PostgreSQL has max_connections = " + allowed + ", and " + (services + 1)
+                            + " nodes with the role metadata need " + needed);
+        } catch (SQLException e) {
+            return Optional.of("this machine cannot connect to PostgreSQL: " + FailureMessage.of(e));
+        }
+    }
+}

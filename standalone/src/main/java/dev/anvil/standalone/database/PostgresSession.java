@@ -1,0 +1,116 @@
+package dev.anvil.standalone.database;
+
+import dev.anvil.metadata.database.DatabaseSessionNames;
+import dev.anvil.runtime.setting.PostgresUrl;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import javax.sql.DataSource;
+import org.postgresql.Driver;
+import org.postgresql.PGConnection;
+import org.postgresql.PGProperty;
+import org.postgresql.copy.CopyIn;
+import org.postgresql.copy.CopyOut;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+
+/** A connection that is never reopened, because a move depends on its locks, snapshots and temporary tables. */
+final class PostgresSession implements AutoCloseable {
+    private static final int CONNECT_TIMEOUT_SECONDS = 10;
+
+    /** A row must have the same text on both servers, whatever their defaults are. */
+    private static final String SETTINGS = """
+            set timezone = 'UTC'; set intervalstyle = 'postgres'; set bytea_output = 'hex'; set extra_float_digits = 3;
+            set statement_timeout = 0; set idle_in_transaction_session_timeout = 0; set idle_session_timeout = 0;
+            set synchronous_commit = on; set jit = off""";
+
+    private final Connection connection;
+
+    private PostgresSession(Connection connection) {
+        this.connection = connection;
+    }
+
+    static PostgresSession open(String url) throws SQLException {
+        PostgresSession session = new PostgresSession(dataSource(url).getConnection());
+        try {
+            session.execute(SETTINGS);
+            return session;
+        } catch (SQLException e) {
+            session.close();
+            throw e;
+        }
+    }
+
+    static DataSource dataSource(String url) {
+        PostgresUrl address = PostgresUrl.parse("URL", url);
+        Properties properties = new Properties();
+        PGProperty.LOGIN_TIMEOUT.set(properties, CONNECT_TIMEOUT_SECONDS);
+        PGProperty.TCP_KEEP_ALIVE.set(properties, true);
+        PGProperty.APPLICATION_NAME.set(properties, "anvil-command");
+        SimpleDriverDataSource source =
+                new SimpleDriverDataSource(new Driver(), address.jdbcUrl(), address.user(), address.password());
+        source.setConnectionProperties(properties);
+        return source;
+    }
+
+    void execute(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    /** Returns the first column of each row. */
+    List<String> column(String query) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            List<String> values = new ArrayList<>();
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
+            return values;
+        }
+    }
+
+    String text(String query) throws SQLException {
+        return column(query).getFirst();
+    }
+
+    long number(String query) throws SQLException {
+        return Long.parseLong(text(query));
+    }
+
+    boolean isTrue(String condition) throws SQLException {
+        return text("select " + condition).equals("t");
+    }
+
+    /** Returns the number of metadata services that use this database. */
+    long metadataServices() throws SQLException {
+        return number("select count(*) from pg_stat_activity where datname = current_database()"
+                + " and application_name = '" + DatabaseSessionNames.HEALTH_CHECK + "'");
+    }
+
+    /** Streams the result of the query into a table of the other session, and returns the number of rows. */
+    long copy(String query, PostgresSession target, String table) throws SQLException {
+        CopyIn in = target.connection.unwrap(PGConnection.class).getCopyAPI().copyIn("copy " + table + " from stdin");
+        CopyOut out = connection.unwrap(PGConnection.class).getCopyAPI().copyOut("copy (" + query + ") to stdout");
+        for (byte[] row = out.readFromCopy(); row != null; row = out.readFromCopy()) {
+            in.writeToCopy(row, 0, row.length);
+        }
+        return in.endCopy();
+    }
+
+    /** From now on, the session ends if the server does not answer within this time. */
+    void setTimeout(Duration timeout) throws SQLException {
+        connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
+    }
+
+    /** Also ends a statement that is running, and rolls an open transaction back. */
+    @Override
+    public void close() throws SQLException {
+        connection.abort(Runnable::run);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.anvil.standalone.join;
+
+import dev.anvil.client.ClientFailure;
+import dev.anvil.gateway.grpc.NodeInviter;
+import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.standalone.setting.UpSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+
+/** Creates the same invitations as {@code anvil admin nodes invite}, for a node that is in a network. */
+public record ConsoleInvitations(UpSettings settings) implements NodeInviter {
+    @Override
+    public synchronized String invite(String actor, Duration validity) {
+        try {
+            return new JoinToken(
+                            settings.network().orElseThrow().host(),
+                            settings.api().port(),
+                            settings.s3().port(),
+                            settings.cluster().listen().port(),
+                            new Invitations(settings.folder()).create(Instant.now(), validity, actor))
+                    .command();
+        } catch (ClientFailure e) {
+            throw new ServiceFailure(
+                    ServiceFailure.Kind.PRECONDITION, "TOO_MANY_INVITATIONS", String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot store an invitation", e);
+        }
+    }
+}
