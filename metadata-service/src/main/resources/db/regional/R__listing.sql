@@ -211,45 +211,89 @@ begin
     end loop;
 end $$;
 
--- The commonest page of list_objects as one value, which is several times cheaper to send and to read than rows: up to
--- p_limit objects without a common prefix. Null if the page is of another kind. PackedListingParser reads it.
+-- A page of list_objects as one value, which is several times cheaper to send and to read than rows. It has at least
+-- p_limit entries, unless the listing ends. PackedListingParser reads it. Null for a bucket with layers, and if the
+-- page consists mostly of common prefixes or delete markers, for which list_objects is faster.
+--
+-- Each step packs the objects up to the next common prefix, adds that prefix, and seeks past its keys.
 create or replace function pack_objects(p_bucket uuid, p_prefix text, p_delimiter text, p_after text, p_limit integer)
 returns bytea language plpgsql stable
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set enable_sort = off
 set jit = off as $$
 declare
+    max_markers constant integer := 2000;
+    max_leading_prefixes constant integer := 4;
+    prefix_head constant bytea := uuid_send('00000000-0000-0000-0000-000000000000') || int8send(-1::bigint);
     start text collate "C" := page_start(p_prefix, p_delimiter, p_after);
     beyond text collate "C" := after_prefix(p_prefix);
-    rest integer := length(p_prefix) + 1;
-    plain boolean;
+    skipped integer := length(p_prefix);
+    width integer := length(p_delimiter);
+    parts bytea[] := '{}';
+    entries integer := 0;
+    prefixes integer := 0;
+    markers integer := 0;
+    wanted integer;
+    -- The first key of a step that has a common prefix, and the position of its delimiter after the prefix.
+    nested text collate "C";
+    delimiter_at integer;
+    nested_is_first boolean := false;
+    common text;
+    step record;
 begin
-    select not (layered or closed) into plain from bucket where bucket_id = p_bucket;
-    if plain and p_delimiter <> '' then
-        -- Most folders with subfolders show that in their first keys.
-        perform from (
-            select key from object_version
-            where bucket_id = p_bucket and latest and key >= start and key < beyond order by key limit 16) as first
-        where strpos(substr(key, rest), p_delimiter) > 0 limit 1;
-        plain := not found;
-    end if;
-    if plain is not true then
+    if not exists (select from bucket where bucket_id = p_bucket and not (layered or closed)) then
         return null;
     end if;
-    return (
-        select case when bool_or(delete_marker or p_delimiter <> '' and strpos(substr(key, rest), p_delimiter) > 0)
-        then null else coalesce(string_agg(
-            uuid_send(version_id) || int8send(size) || timestamptz_send(modified) || textsend(concat_ws(
-                chr(1), etag, coalesce(attributes ->> 'storageClass', ''),
-                case when jsonb_array_length(checksums) > 1
-                    then (select concat_ws(chr(1), string_agg(c ->> 'algorithm', ','), bool_or(c ? 'parts'))
-                        from jsonb_array_elements(checksums) c)
-                    when checksums -> 0 ? 'parts' then (checksums -> 0 ->> 'algorithm') || chr(1) || 't'
-                    else coalesce((checksums -> 0 ->> 'algorithm') || chr(1), chr(1)) end,
-                key)) || '\x00'::bytea,
-            ''::bytea), ''::bytea) end
-        from (
-            select * from object_version
-            where bucket_id = p_bucket and latest and key >= start and key < beyond order by key limit p_limit) as page);
+    while entries < p_limit loop
+        wanted := p_limit - entries + least(markers, 100);
+        if width > 0 then
+            select key, at, number = 1 into nested, delimiter_at, nested_is_first
+            from (
+                select key, delete_marker, strpos(substr(key, skipped + 1), p_delimiter) as at,
+                    row_number() over (order by key rows unbounded preceding) as number
+                from object_version
+                where bucket_id = p_bucket and latest and key >= start and key < beyond order by key limit wanted) as k
+            where at > 0 and not delete_marker limit 1;
+        end if;
+        if nested_is_first is not true then
+            select count(*) as keys, count(*) filter (where delete_marker) as markers, max(key) as last, string_agg(
+                uuid_send(version_id) || int8send(size) || timestamptz_send(modified) || textsend(concat_ws(
+                    chr(1), etag, coalesce(attributes ->> 'storageClass', ''),
+                    case when jsonb_array_length(checksums) > 1
+                        then (select concat_ws(chr(1), string_agg(c ->> 'algorithm', ','), bool_or(c ? 'parts'))
+                            from jsonb_array_elements(checksums) c)
+                        when checksums -> 0 ? 'parts' then (checksums -> 0 ->> 'algorithm') || chr(1) || 't'
+                        else coalesce((checksums -> 0 ->> 'algorithm') || chr(1), chr(1)) end,
+                    key)) || '\x00'::bytea,
+                ''::bytea) filter (where not delete_marker) as packed
+            into step
+            from (
+                select * from object_version
+                where bucket_id = p_bucket and latest and key >= start and key < coalesce(nested, beyond)
+                order by key limit wanted) as page;
+            if entries = 0 and nested is null and step.markers = 0 then
+                return coalesce(step.packed, ''::bytea);
+            end if;
+            parts := parts || step.packed;
+            entries := entries + step.keys - step.markers;
+            markers := markers + step.markers;
+            if markers > max_markers then
+                return null;
+            end if;
+            exit when nested is null and step.keys < wanted;
+            start := step.last || chr(1);
+        end if;
+        if nested is not null then
+            common := left(nested, skipped + delimiter_at - 1 + width);
+            parts := parts || (prefix_head || textsend(common) || '\x00'::bytea);
+            entries := entries + 1;
+            prefixes := prefixes + 1;
+            if prefixes > max_leading_prefixes + entries / 3 then
+                return null;
+            end if;
+            start := after_prefix(common);
+        end if;
+    end loop;
+    return (select coalesce(string_agg(part, ''::bytea), ''::bytea) from unnest(parts) as part);
 end $$;
 
 -- ListObjectVersions: versions and delete markers by key, the newest first. Every key has a latest version; older ones

@@ -14,6 +14,7 @@ import dev.anvil.catalogue.listing.ListEntry;
 import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.catalogue.listing.ObjectPage;
 import dev.anvil.catalogue.listing.ObjectSummary;
+import dev.anvil.catalogue.listing.PackedListingParser;
 import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.metadata.RegionalCatalogue;
@@ -81,7 +82,11 @@ class ListingIT {
                 String delimiter = random.nextInt(4) == 0 ? text(random, random.nextInt(3)) : "/";
                 String after = text(random, random.nextInt(4));
                 int limit = 1 + random.nextInt(20);
-                ObjectPage page = CATALOGUE.listings.objects(new ListQuery(bucket, prefix, delimiter, after, limit));
+                ListQuery asked = new ListQuery(bucket, prefix, delimiter, after, limit);
+                ObjectPage page = CATALOGUE.listings.objects(asked);
+                assertThat(CATALOGUE.listings.lister().objects(asked))
+                        .as("seed %d %s as rows", seed, asked)
+                        .isEqualTo(page);
                 List<String> expected = naive.page(prefix, delimiter, after, limit + 1);
                 assertThat(names(page.entries()))
                         .as(
@@ -187,6 +192,21 @@ class ListingIT {
                         .listings
                         .versions(new VersionQuery(bucket, "", "", "", "", 10))
                         .entries());
+    }
+
+    @Test
+    void aFolderWithSubfoldersAndDeleteMarkersIsPacked() {
+        BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
+        insert(bucket, new TreeSet<>(List.of("a", "b/1", "b/2", "c", "e/2", "f")), false);
+        insert(bucket, new TreeSet<>(List.of("bb", "d/1", "e/1")), true);
+        byte[] packed = CATALOGUE
+                .listings
+                .lister()
+                .packedObjects(new ListQuery(bucket, "", "/", "", 4))
+                .orElseThrow();
+        ObjectPage page = PackedListingParser.parse(packed, 4);
+        assertThat(names(page.entries())).containsExactly("a", "*b/", "c", "*e/");
+        assertThat(page.nextAfter()).isEqualTo("e/");
     }
 
     @Test

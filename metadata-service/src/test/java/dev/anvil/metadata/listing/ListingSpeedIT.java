@@ -51,6 +51,33 @@ class ListingSpeedIT {
         }
     }
 
+    /** The times include PostgreSQL and the conversion to the entries of a page. */
+    @Test
+    void comparesPackedPagesWithRows() {
+        try (RegionalCatalogue catalogue = new RegionalCatalogue()) {
+            String number = "lpad(i::text, 9, '0')";
+            comparePackedWithRows(catalogue, "keys", number, PAGE, "");
+            comparePackedWithRows(catalogue, "keys, with a delimiter", number, PAGE, "/");
+            comparePackedWithRows(
+                    catalogue, "keys and 20 folders", number + " || repeat('/k', (i % 50 = 0)::integer)", PAGE, "/");
+            comparePackedWithRows(catalogue, "folders of 50 keys", "i / 50 || '/' || i % 50", 50 * PAGE, "/");
+            comparePackedWithRows(catalogue, "folders of one key", number + " || '/k'", PAGE, "/");
+        }
+    }
+
+    private static void comparePackedWithRows(
+            RegionalCatalogue catalogue, String what, String key, int keys, String delimiter) {
+        BucketId bucket = catalogue.bucket(Versioning.OFF);
+        fill(catalogue, bucket, key, keys);
+        catalogue.jdbc.sql("""
+                        update object_version set checksums = '[{"algorithm": "CRC32", "value": "AAAAAA=="}]'
+                        where bucket_id = ?""").param(bucket.value()).update();
+        catalogue.jdbc.sql("vacuum analyze object_version").update();
+        ListQuery query = new ListQuery(bucket, "", delimiter, "", PAGE);
+        measure(catalogue, what + ", packed", query);
+        measure(what + ", as rows", () -> catalogue.listings.lister().objects(query));
+    }
+
     /** Compares a page with a key that was overwritten many times with the same page without this key. */
     private static void neighboursOfManyVersions(RegionalCatalogue catalogue) {
         BucketId bucket = catalogue.bucket(Versioning.ENABLED);

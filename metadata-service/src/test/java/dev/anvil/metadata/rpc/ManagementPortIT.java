@@ -33,7 +33,8 @@ class ManagementPortIT {
     @Test
     void textsOfClientsCannotControlTheTerminalOrForgeLinesOfTheLog() {
         Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
-        var console = (OutputStreamAppender<ILoggingEvent>) root.iteratorForAppenders().next();
+        var console = (OutputStreamAppender<ILoggingEvent>)
+                root.iteratorForAppenders().next();
         LoggingEvent event = new LoggingEvent("", root, Level.WARN, "key \u001b[2J\n2026-12-26 INFO", null, null);
         assertThat(new String(console.getEncoder().encode(event), US_ASCII))
                 .endsWith("key \\x1b[2J\n 2026-12-26 INFO\n");

@@ -3,6 +3,11 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -23,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JoinIT {
     private static final List<String> PORTS = List.of("tcp 9000", "tcp 50051", "udp 7443");
     private static final Pattern COMMAND = Pattern.compile("anvil join (anvil-[\\w-]+)");
+    private static final Pattern SIGN_IN_LINK = Pattern.compile("(http://[^/]+)/sign-in/link\\?(\\S+)");
     private static final String JAVA_OPTS = "-Xmx192m -Xms32m -XX:MaxDirectMemorySize=96m -XX:TieredStopAtLevel=1";
 
     @TempDir
@@ -35,7 +42,13 @@ class JoinIT {
         command.addAll(List.of("--data", data(machine)));
         return new Tool(
                         Repository.root(),
-                        Map.of("ANVIL_JAVA_OPTS", JAVA_OPTS, "ANVIL_NODE_NAME", machine == 0 ? "first" : "second"))
+                        Map.of(
+                                "ANVIL_JAVA_OPTS",
+                                JAVA_OPTS,
+                                "ANVIL_NODE_NAME",
+                                List.of("first", "second", "third").get(machine),
+                                "ANVIL_INVITE_FROM_CONSOLE",
+                                String.valueOf(machine == 0)))
                 .run(command);
     }
 
@@ -100,5 +113,91 @@ class JoinIT {
                 anvil(machines, 0, "down");
             }
         }
+    }
+
+    /** "Moving the databases" in the same document, with one node that has joined before and one afterwards. */
+    @Test
+    void clusterWorksWithoutItsFirstMachineAfterTheDatabasesHaveMoved() throws IOException, InterruptedException {
+        Namespaces.obstacle().ifPresent(reason -> Assumptions.abort(reason));
+        Assumptions.assumeTrue(PostgresServer.isInstalled(), "PostgreSQL is not installed");
+        Path object = Files.write(folder.resolve("object"), RandomBytes.of(2, 1 << 20));
+        Path copy = folder.resolve("copy");
+        try (Namespaces machines = Namespaces.of(3);
+                PostgresServer server = PostgresServer.create(folder.resolve("server"))) {
+            server.configure("listen_addresses = '" + machines.database() + "'", "max_connections = 110");
+            Files.writeString(server.data().resolve("pg_hba.conf"), "host all all all scram-sha-256\n");
+            String url = server.start().url("postgres").replace("127.0.0.1", machines.database());
+            try {
+                String first = machines.address(0);
+                String started = anvil(
+                                machines,
+                                0,
+                                "up",
+                                "--detach",
+                                "--drives",
+                                "2",
+                                "--network",
+                                first,
+                                "--console",
+                                first + ":9001")
+                        .succeeded()
+                        .output();
+                List<String> tokens = inviteTwiceInTheConsole(started);
+                assertThat(anvil(machines, 1, "join", tokens.getFirst(), "--drives", "2", "--console", "off")
+                                .succeeded()
+                                .output())
+                        .contains("uses the database through");
+
+                anvil(machines, 0, "bucket", "create", "shared").succeeded();
+                anvil(machines, 0, "admin", "database", "move", url).succeeded();
+
+                assertThat(anvil(machines, 2, "join", tokens.getLast(), "--drives", "2", "--console", "off")
+                                .succeeded()
+                                .output())
+                        .contains("connects to PostgreSQL itself");
+                anvil(machines, 1, "down").succeeded();
+                String[] withMetadata = {"up", "--detach", "--roles", "gateway,metadata,storage,membership,worker"};
+                assertThat(anvil(machines, 1, withMetadata).output()).contains("copy databases.env");
+                Files.copy(Path.of(data(0), "databases.env"), Path.of(data(1), "databases.env"));
+                anvil(machines, 1, withMetadata).succeeded();
+
+                anvil(machines, 0, "down").succeeded();
+                anvil(machines, 1, "object", "put", object.toString(), "shared/object")
+                        .succeeded();
+                anvil(machines, 2, "object", "get", "shared/object", copy.toString())
+                        .succeeded();
+                assertThat(copy).hasSameBinaryContentAs(object);
+                assertThat(anvil(machines, 2, "admin", "audit").succeeded().output())
+                        .contains("node.invite", "node.join");
+            } finally {
+                IntStream.of(2, 1, 0).forEach(machine -> anvil(machines, machine, "down"));
+            }
+        }
+    }
+
+    private static List<String> inviteTwiceInTheConsole(String outputOfStart) throws IOException, InterruptedException {
+        Matcher link = SIGN_IN_LINK.matcher(outputOfStart);
+        assertThat(link.find()).as(outputOfStart).isTrue();
+        try (HttpClient browser =
+                HttpClient.newBuilder().cookieHandler(new CookieManager()).build()) {
+            String _ = post(browser, link.group(1), "/sign-in/link", link.group(2));
+            List<String> tokens = new ArrayList<>();
+            for (int i = 0; i < 2; i++) {
+                String page = post(browser, link.group(1), "/admin/cluster/invitations", "");
+                Matcher command = COMMAND.matcher(page);
+                assertThat(command.find()).as(page).isTrue();
+                tokens.add(command.group(1));
+            }
+            return tokens;
+        }
+    }
+
+    private static String post(HttpClient browser, String origin, String path, String form)
+            throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(origin + path))
+                .headers("Origin", origin, "Content-Type", "application/x-www-form-urlencoded")
+                .POST(HttpRequest.BodyPublishers.ofString(form))
+                .build();
+        return browser.send(request, HttpResponse.BodyHandlers.ofString()).body();
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
  * Reads the result of the SQL function {@code pack_objects}, which reaches the gateway unchanged. Each object is its
  * version id, its size and its time in binary form, then five texts: entity tag, storage class, checksum algorithms
  * separated by commas, whether a checksum is composite, and the key. The key ends with a zero byte, which no key
- * contains, and the others with the byte 1.
+ * contains, and the others with the byte 1. A common prefix has the size -1, followed only by its text and a zero byte.
  */
 public final class PackedListingParser {
     /** PostgreSQL counts microseconds from this time. */
@@ -34,23 +34,23 @@ public final class PackedListingParser {
 
     private List<Checksum.Algorithm> algorithms = List.of();
 
+    /** The last key or common prefix that was read. */
+    private String lastKey = "";
+
     private PackedListingParser(byte[] packed) {
         bytes = packed;
         buffer = ByteBuffer.wrap(packed);
     }
 
-    /** @param packed has more than {@code limit} objects if another page follows */
+    /** @param packed has more than {@code limit} entries if another page follows */
     public static ObjectPage parse(byte[] packed, int limit) {
         PackedListingParser parser = new PackedListingParser(packed);
         List<ListEntry> entries = new ArrayList<>();
-        String lastKey = "";
         while (entries.size() < limit && parser.buffer.hasRemaining()) {
-            ObjectSummary object = parser.next();
-            entries.add(object);
-            lastKey = object.key().value();
+            entries.add(parser.next());
         }
         boolean more = parser.buffer.hasRemaining();
-        return new ObjectPage(entries, more, more ? continuationAfter(lastKey) : "");
+        return new ObjectPage(entries, more, more ? continuationAfter(parser.lastKey) : "");
     }
 
     /** Has the same result as the SQL function {@code continuation_after}. */
@@ -58,16 +58,21 @@ public final class PackedListingParser {
         return key.endsWith(WITHIN_PREFIX) ? key + '\u0001' : key;
     }
 
-    private ObjectSummary next() {
+    private ListEntry next() {
         VersionId version = version(buffer.getLong(), buffer.getLong());
         long size = buffer.getLong();
+        if (size < 0) {
+            lastKey = text(0);
+            return new CommonPrefix(lastKey);
+        }
         Instant modified = POSTGRESQL_EPOCH.plus(buffer.getLong(), ChronoUnit.MICROS);
         ETag etag = new ETag(text(1));
         String storageClass = text(1);
         readAlgorithms();
         boolean composite = text(1).equals("t");
+        lastKey = text(0);
         return new ObjectSummary(
-                new ObjectKey(text(0)),
+                new ObjectKey(lastKey),
                 version,
                 true,
                 false,

@@ -102,7 +102,7 @@ public final class OperatorChanges implements AutoCloseable {
         return AdminServiceGrpc.getServiceDescriptor().getMethods().stream()
                 .map(MethodDescriptor::getBareMethodName)
                 .filter(name -> LOOKING.stream().noneMatch(name::startsWith))
-                // It needs a node in a network. ConsoleInvitationIT checks its entry.
+                // It needs a node in a network. JoinIT checks its entry.
                 .filter(name -> !name.equals("InviteNode"))
                 .collect(Collectors.toSet());
     }
