@@ -25,7 +25,7 @@ class DriveConfiguration {
     /** For direct I/O, and for shards that are being read. */
     @Bean
     MemoryAccount driveBuffers(MemoryBudget memory) {
-        return memory.openShare("drive-buffers", MemoryArea.DIRECT, 30);
+        return memory.openShare("drive-buffers", MemoryArea.DIRECT, 26);
     }
 
     @Bean

@@ -58,7 +58,7 @@ class DriveReopenerTest {
                 Duration.ofDays(1),
                 "",
                 "");
-        MemoryAccount buffers = new MemoryBudget(1 << 30, 1 << 30).openShare("drive-buffers", MemoryArea.DIRECT, 30);
+        MemoryAccount buffers = new MemoryBudget(1 << 30, 1 << 30).openShare("drive-buffers", MemoryArea.DIRECT, 26);
         opener = new DriveOpener(settings, MissingMountDetector.OF_THIS_MACHINE, buffers, this::clock);
         drives = opener.openAll();
         reopener = new DriveReopener(drives, opener, () -> now);
