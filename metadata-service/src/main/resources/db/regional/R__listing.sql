@@ -213,7 +213,7 @@ end $$;
 
 -- A page of list_objects as one value, which is several times cheaper to send and to read than rows. It has at least
 -- p_limit entries, unless the listing ends. PackedListingParser reads it. Null for a bucket with layers, and if the
--- page consists mostly of common prefixes or delete markers, for which list_objects is faster.
+-- page has very many delete markers or begins mostly with common prefixes, for which list_objects is faster.
 --
 -- Each step packs the objects up to the next common prefix, adds that prefix, and seeks past its keys.
 create or replace function pack_objects(p_bucket uuid, p_prefix text, p_delimiter text, p_after text, p_limit integer)
@@ -222,7 +222,7 @@ set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bit
 set jit = off as $$
 declare
     max_markers constant integer := 2000;
-    max_leading_prefixes constant integer := 4;
+    max_leading_prefixes constant integer := 8;
     prefix_head constant bytea := uuid_send('00000000-0000-0000-0000-000000000000') || int8send(-1::bigint);
     start text collate "C" := page_start(p_prefix, p_delimiter, p_after);
     beyond text collate "C" := after_prefix(p_prefix);

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
                     + " the command fails or is interrupted, the instance keeps the included PostgreSQL.",
             "",
             "Example:",
-            "  anvil admin database move 'postgres://anvil:PASSWORD@db.example.com:5432?sslmode=require'"
+            "  anvil admin database move postgres://anvil:PASSWORD@db.example.com:5432"
         })
 final class MoveDatabaseCommand implements Callable<Integer> {
     /** One argument for the parser, so that the help and the errors show the command as people type it. */
@@ -77,7 +77,17 @@ final class MoveDatabaseCommand implements Callable<Integer> {
         // Flyway would report each of its steps.
         ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME))
                 .setLevel(ch.qos.logback.classic.Level.OFF);
-        Duration pause = new DatabaseMove(folder, sources, server, namePrefix, new StartupProgress(System.out)).run();
+        Thread interrupted = new Thread(() -> System.err.println(
+                Files.exists(folder.databases())
+                        ? "The databases were moved."
+                        : "The move was interrupted. The instance keeps the included PostgreSQL."));
+        Runtime.getRuntime().addShutdownHook(interrupted);
+        Duration pause;
+        try {
+            pause = new DatabaseMove(folder, sources, server, namePrefix, new StartupProgress(System.out)).run();
+        } finally {
+            boolean _ = Runtime.getRuntime().removeShutdownHook(interrupted);
+        }
         System.out.printf(Locale.ROOT, """
                 The instance now uses PostgreSQL at %s. Requests were refused for %.1f s.
                 %s has the URLs for later starts; add it to your backup of the secrets.
@@ -96,8 +106,12 @@ final class MoveDatabaseCommand implements Callable<Integer> {
     }
 
     private static DatabaseUrls includedDatabases(DataFolder folder) throws IOException {
-        if (Files.exists(folder.root())) {
-            requireOwner(folder);
+        if (Files.notExists(folder.lock())) {
+            throw new ClientFailure(folder + " is not the data folder of an instance: give it with --data DIR");
+        }
+        requireOwner(folder);
+        if (Files.exists(folder.databases())) {
+            throw new ClientFailure("the databases already have a server of their own: see " + folder.databases());
         }
         if (!Files.exists(folder.env()) || InstanceLock.holder(folder).isEmpty()) {
             throw new ClientFailure("no running instance in " + folder + ": start it with `"

@@ -21,9 +21,15 @@ record NormalizedArguments(List<String> all) {
         String command = String.join(" ", words.subList(0, Math.min(3, words.size())));
         if (command.startsWith("admin bootstrap")) {
             words.removeFirst();
-        } else if (command.matches("admin nodes? invite") || command.equals(MoveDatabaseCommand.NAME)) {
+        } else if (command.matches("admin nodes? invite")) {
             words.subList(0, 3).clear();
-            words.addFirst(command.endsWith("invite") ? InviteCommand.NAME : command);
+            words.addFirst(InviteCommand.NAME);
+        } else if (command.matches("admin databases? move")) {
+            words.subList(0, 3).clear();
+            words.addFirst(MoveDatabaseCommand.NAME);
+        } else if (command.matches("admin databases?( .*)?|help admin databases?")) {
+            // The group has only this command.
+            words = List.of(MoveDatabaseCommand.NAME, "--help");
         }
         if (words.isEmpty() || words.getFirst().startsWith("-") && !GLOBAL_OPTIONS.contains(words.getFirst())) {
             words.addFirst("up");

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -42,7 +43,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 class DatabaseMoveIT {
     private static final String BUCKET = "moved";
     private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final String TRIGGERS = "select count(*) from pg_trigger where tgname = 'anvil_move'";
+    private static final String TRIGGERS = "select count(*) from pg_trigger where tgname = 'anvil_change_log'";
 
     @TempDir
     private Path folder;
@@ -69,7 +70,17 @@ class DatabaseMoveIT {
                         .contains("were not moved", "password authentication failed")
                         .doesNotContain("wrong");
 
-                killedInThePause(data, source, server);
+                interruptedInThePause(data, source, server, Up::kill);
+                writers.awaitProgress();
+                await(() -> query(source, TRIGGERS).equals("0"));
+
+                interruptedInThePause(data, source, server, command -> {
+                    signal("STOP", command);
+                    writers.awaitProgress();
+                    signal("CONT", command);
+                    assertThat(command.exitCode()).isEqualTo(1);
+                    assertThat(command.output()).contains("were not moved");
+                });
                 writers.awaitProgress();
                 await(() -> query(source, TRIGGERS).equals("0"));
 
@@ -81,10 +92,11 @@ class DatabaseMoveIT {
                 assertThat(contents(up)).isEqualTo(expected);
                 assertThat(up.env("REGIONAL_DATABASE_URL")).isEqualTo(server + "/store_regional");
                 await(() -> Files.notExists(data.resolve("postgres/data/postmaster.pid")));
-                assertThat(move(data, server).output()).contains("does not use the included PostgreSQL");
+                assertThat(move(data, server).output()).contains("already have a server of their own");
             }
             assertThat(query(server + "/store_global", "select count(*) > 10 from pg_constraint where contype = 'f'"))
                     .isEqualTo("t");
+            FileSystemUtils.deleteRecursively(data.resolve("postgres"));
             // A shell may still have the variables of the included server.
             try (Up up = Up.ready(data, earlierVariables);
                     S3Client s3 = up.s3()) {
@@ -92,11 +104,27 @@ class DatabaseMoveIT {
                 s3.createBucket(b -> b.bucket("uses-the-sequences"));
                 assertThat(EnvFile.read(up.folder().databases()).values()).containsValue(up.env("GLOBAL_DATABASE_URL"));
             }
+            Files.delete(data.resolve("databases.env"));
+            try (Up up = Up.launched(data, Map.of())) {
+                assertThat(up.exitCode()).isEqualTo(1);
+                assertThat(up.output()).contains("databases.env is missing");
+            }
         }
     }
 
+    private interface Fault {
+        void apply(Up command) throws Exception;
+    }
+
+    private static void signal(String name, Up command) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("kill", "-" + name, String.valueOf(command.pid()))
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
     /** A lock on the new server stops the command at the moment when the instance has no database. */
-    private void killedInThePause(Path data, String source, String server) throws Exception {
+    private void interruptedInThePause(Path data, String source, String server, Fault fault) throws Exception {
         List<String> arguments =
                 List.of("admin", "database", "move", server, "--name-prefix", "store", "--data", data.toString());
         String sourceServer = source.replace("/anvil_regional", "/postgres");
@@ -111,7 +139,7 @@ class DatabaseMoveIT {
                         .equals("f"));
                 await(() -> query(server + "/postgres", "select count(*) from pg_locks where not granted")
                         .equals("1"));
-                command.kill();
+                fault.apply(command);
             }
         }
     }

@@ -20,6 +20,8 @@ class NormalizedArgumentsTest {
                 "anvil admin regions create --name north, admin regions create --name north",
                 "admin bootstrap --json, bootstrap --json",
                 "admin node invite --valid-for 1h, admin nodes invite --valid-for 1h",
+                "admin databases move -, admin database move -",
+                "admin database, admin database move --help",
                 "admin nodes list, admin nodes list",
                 "object put anvil a/b, object put anvil a/b"
             })

@@ -7,6 +7,7 @@ import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
+import dev.anvil.client.NodeInvitation;
 import dev.anvil.client.Rebalancing;
 import dev.anvil.client.TaskCounts;
 import dev.anvil.console.page.FlashMessage;
@@ -67,7 +68,9 @@ final class ClusterController {
     /** Returns the part of the dialog "Add a node" that contains the command for the other machine. */
     @PostMapping("/admin/cluster/invitations")
     String invite(ConsoleSession session, Model model) {
-        model.addAttribute("command", client.administration(session).inviteNode());
+        NodeInvitation invitation = client.administration(session).inviteNode();
+        model.addAttribute("invitation", invitation.command());
+        model.addAttribute("expires", clock.instant().plus(invitation.validity()));
         return "admin/node :: invitation";
     }
 

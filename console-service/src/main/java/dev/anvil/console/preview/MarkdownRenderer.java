@@ -80,7 +80,8 @@ final class MarkdownRenderer {
             HTML.render(configure(Parser.builder()).build().parse(markdown), html);
             return Optional.of(TASK.matcher(html.toString())
                     .replaceAll(task -> task.group(1) + (task.group(2).isBlank() ? "☐ " : "☑ ")));
-        } catch (TooComplexException _) {
+        } catch (TooComplexException | StackOverflowError _) {
+            // The regular expressions of the parser, and the renderer, recurse for repeated and nested elements.
             return Optional.empty();
         }
     }

@@ -253,7 +253,11 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
                         .setSubject("cluster")
                         .build());
         return InviteNodeResponse.newBuilder()
-                .setCommand(allowed.invite(ApiCaller.current().description(), INVITATION_VALIDITY))
+                .setCommand(allowed.invite(
+                        ApiCaller.current().description(),
+                        INVITATION_VALIDITY,
+                        BearerInterceptor.laterCheckOf(AdminRole.SUPER_ADMIN)))
+                .setValidSeconds(INVITATION_VALIDITY.toSeconds())
                 .build();
     }
 

@@ -9,6 +9,7 @@ import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.cache.CredentialLookup;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.http.ClientAddressResolver;
+import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
@@ -24,6 +25,9 @@ import io.grpc.ServerInterceptor;
 import io.grpc.StatusException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;
 import org.springframework.grpc.server.GlobalServerInterceptor;
@@ -36,6 +40,7 @@ import org.springframework.stereotype.Component;
 final class BearerInterceptor implements ServerInterceptor {
     static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Context.Key<Supplier<ApiCaller>> LOOK_UP = Context.key("anvil-caller-look-up");
     private static final String SCHEME = "Bearer ";
     private static final String GET_TOKEN =
             AuthServiceGrpc.getGetAccessTokenMethod().getFullMethodName();
@@ -69,13 +74,17 @@ final class BearerInterceptor implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         try {
-            ApiCaller caller = authenticate(
+            Supplier<ApiCaller> lookUp = authenticate(
                     headers.get(AUTHORIZATION), GrpcCallConditionKeys.of(call, headers, clients, clock.instant()));
+            ApiCaller caller = lookUp.get();
+            if (!rateLimiter.admits(caller.app().id())) {
+                throw slowDown("too many requests from this app: try again later");
+            }
             if (!GrpcCallMemoryLimiter.tokenVerified()) {
                 throw slowDown("too many open calls: try again later");
             }
             AccessLoggingServerCall.setCaller(call, caller);
-            Context context = Context.current().withValue(ApiCaller.KEY, caller);
+            Context context = Context.current().withValues(ApiCaller.KEY, caller, LOOK_UP, lookUp);
             return Contexts.interceptCall(context, call, headers, next);
         } catch (ServiceFailure e) {
             StatusException status = GrpcStatusConverter.toStatus(e);
@@ -90,7 +99,21 @@ final class BearerInterceptor implements ServerInterceptor {
         return !name.equals(GET_TOKEN) && PublicGrpcServices.PREFIXES.stream().anyMatch(name::startsWith);
     }
 
-    private ApiCaller authenticate(@Nullable String authorization, ConditionContext conditionKeys) {
+    /** Returns a check whether the caller of the current call still exists and has the role, for a later time. */
+    static BooleanSupplier laterCheckOf(AdminRole role) {
+        Supplier<ApiCaller> lookUp = Objects.requireNonNull(LOOK_UP.get());
+        return () -> {
+            try {
+                lookUp.get().requireRole(role);
+                return true;
+            } catch (ServiceFailure _) {
+                return false;
+            }
+        };
+    }
+
+    /** Verifies the token. The result looks up its owner, and fails if that was deleted or disabled. */
+    private Supplier<ApiCaller> authenticate(@Nullable String authorization, ConditionContext conditionKeys) {
         if (authorization == null || !authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             throw invalidToken("send the access token as 'authorization: Bearer <token>'");
         }
@@ -99,13 +122,9 @@ final class BearerInterceptor implements ServerInterceptor {
         List<AppPolicy> scopes = claims.scopes().stream()
                 .map(scope -> read(scope, AppPolicy::parse))
                 .toList();
-        ApiCaller caller = claims.session().isEmpty()
+        return () -> claims.session().isEmpty()
                 ? appCaller(claims.sub(), scopes, conditionKeys)
                 : sessionCaller(claims, scopes, conditionKeys);
-        if (!rateLimiter.admits(caller.app().id())) {
-            throw slowDown("too many requests from this app: try again later");
-        }
-        return caller;
     }
 
     private ApiCaller appCaller(String accessKeyId, List<AppPolicy> scopes, ConditionContext conditionKeys) {

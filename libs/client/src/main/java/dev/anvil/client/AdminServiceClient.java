@@ -9,6 +9,7 @@ import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
 import dev.anvil.admin.v1.GetCallerRequest;
 import dev.anvil.admin.v1.ImportIdentityRequest;
 import dev.anvil.admin.v1.InviteNodeRequest;
+import dev.anvil.admin.v1.InviteNodeResponse;
 import dev.anvil.admin.v1.ListIdentityProvidersRequest;
 import dev.anvil.admin.v1.ListTenantRequestsRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
@@ -394,9 +395,9 @@ public final class AdminServiceClient {
         return withDeadline().getCaller(GetCallerRequest.getDefaultInstance()).getCanInviteNodes();
     }
 
-    /** Returns the command with which another machine joins the cluster. */
-    public String inviteNode() {
-        return withDeadline().inviteNode(InviteNodeRequest.getDefaultInstance()).getCommand();
+    public NodeInvitation inviteNode() {
+        InviteNodeResponse response = withDeadline().inviteNode(InviteNodeRequest.getDefaultInstance());
+        return new NodeInvitation(response.getCommand(), Duration.ofSeconds(response.getValidSeconds()));
     }
 
     /** Returns the name of the tenant that the caller belongs to. */

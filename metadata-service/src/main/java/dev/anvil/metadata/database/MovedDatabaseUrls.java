@@ -7,6 +7,6 @@ import java.util.Optional;
 public interface MovedDatabaseUrls {
     MovedDatabaseUrls NONE = _ -> Optional.empty();
 
-    /** Returns the URL for new connections, or empty if the database has not moved. */
+    /** Returns the URL for new connections, or empty for the configured one. */
     Optional<String> of(Schema schema);
 }

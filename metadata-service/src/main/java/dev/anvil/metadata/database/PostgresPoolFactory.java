@@ -82,9 +82,11 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
                                 settings.statementTimeout().multipliedBy(2).toMillis(),
                                 PREFER_INDEXES,
                                 DISABLE_JIT));
+        Properties pooled = properties(settings.connectionTimeout());
         // If the server disappears without closing the connection, stop waiting after the longest allowed statement.
-        Properties pooled = withTimeouts(
-                settings.connectionTimeout(), settings.statementTimeout().plusSeconds(5));
+        PGProperty.SOCKET_TIMEOUT.set(
+                pooled, seconds(settings.statementTimeout().plusSeconds(5)));
+        PGProperty.LOGIN_TIMEOUT.set(pooled, seconds(settings.connectionTimeout()));
         PGProperty.REWRITE_BATCHED_INSERTS.set(pooled, true);
         WriteGuardedDataSource connections =
                 new WriteGuardedDataSource(new CurrentServerDataSource(address, pooled), check);
@@ -92,9 +94,8 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
         if (meters != null) {
             config.setMetricRegistry(meters);
         }
-        Properties checking = withTimeouts(settings.healthCheckTimeout(), settings.healthCheckTimeout());
-        PGProperty.APPLICATION_NAME.set(checking, DatabaseSessionNames.HEALTH_CHECK);
-        DataSource healthChecks = new CurrentServerDataSource(address, checking);
+        DataSource healthChecks = new CurrentServerDataSource(
+                () -> forHealthChecks(address.get()), properties(settings.healthCheckTimeout()));
         return new FailFastDataSource(
                 new HikariDataSource(config), connections, healthChecks::getConnection, wait, () -> starting);
     }
@@ -118,11 +119,12 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
         return () -> PostgresUrl.parse(variable, moved.of(schema).orElse(url));
     }
 
-    private static Properties withTimeouts(Duration connecting, Duration answering) {
-        Properties properties = properties(connecting);
-        PGProperty.LOGIN_TIMEOUT.set(properties, seconds(connecting));
-        PGProperty.SOCKET_TIMEOUT.set(properties, seconds(answering));
-        return properties;
+    /** Options of the URL take precedence over properties, and these must apply whatever the URL contains. */
+    private PostgresUrl forHealthChecks(PostgresUrl address) {
+        String timeout = seconds(settings.healthCheckTimeout());
+        return address.withOption(PGProperty.LOGIN_TIMEOUT.getName(), timeout)
+                .withOption(PGProperty.SOCKET_TIMEOUT.getName(), timeout)
+                .withOption(PGProperty.APPLICATION_NAME.getName(), DatabaseSessionNames.HEALTH_CHECK);
     }
 
     private static Properties properties(Duration connectTimeout) {

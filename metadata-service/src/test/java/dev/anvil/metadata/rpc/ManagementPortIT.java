@@ -12,17 +12,21 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** The defences that each service gets from service-runtime if it runs as a process of its own. */
 class ManagementPortIT {
     private final RunningService service = RunningService.shared();
 
-    @Test
-    void queryThatCannotBeDecodedIsAnErrorOfTheClient() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"?a=%zz", ";a=%zz"})
+    void addressThatCannotBeDecodedIsAnErrorOfTheClient(String parameter) throws IOException {
         URI address = service.management("/");
         try (Socket socket = new Socket(address.getHost(), address.getPort())) {
-            socket.getOutputStream().write("GET /actuator/health?a=%zz HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
+            socket.getOutputStream()
+                    .write(("GET /actuator/health" + parameter + " HTTP/1.0\r\n\r\n").getBytes(US_ASCII));
             // Tomcat's own answer, after it has logged the exception, has a body.
             assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))
                     .startsWith("HTTP/1.1 400")

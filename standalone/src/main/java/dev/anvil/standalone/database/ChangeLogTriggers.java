@@ -5,16 +5,18 @@ import java.util.Set;
 
 /** Triggers that record each deleted and inserted row of the source during a move. An update is one of each. */
 final class ChangeLogTriggers {
-    /** Returns and removes the changes of all transactions that the current snapshot contains. */
-    static final String TAKE_CHANGES = "delete from anvil_move.change returning table_name, added, row_text";
+    /** Removes the changes of all transactions that the current snapshot contains. */
+    static final String DROP_CHANGES = "delete from anvil_change_log.change";
+
+    static final String TAKE_CHANGES = DROP_CHANGES + " returning table_name, added, row_text";
 
     private static final String CREATE = """
-            create schema anvil_move;
-            create table anvil_move.change (table_name text not null, added integer not null, row_text text not null);
-            create function anvil_move.record_change() returns trigger language plpgsql as $$
+            create schema anvil_change_log;
+            create table anvil_change_log.change (table_name text not null, added integer not null, row_text text not null);
+            create function anvil_change_log.record_change() returns trigger language plpgsql as $$
             begin
-                if tg_op <> 'INSERT' then insert into anvil_move.change values (tg_argv[0], -1, old::text); end if;
-                if tg_op <> 'DELETE' then insert into anvil_move.change values (tg_argv[0], 1, new::text); end if;
+                if tg_op <> 'INSERT' then insert into anvil_change_log.change values (tg_argv[0], -1, old::text); end if;
+                if tg_op <> 'DELETE' then insert into anvil_change_log.change values (tg_argv[0], 1, new::text); end if;
                 return null;
             end $$""";
 
@@ -32,16 +34,17 @@ final class ChangeLogTriggers {
         for (CopiedTable table : CopiedTable.allOf(source)) {
             changeTable(
                     source,
-                    "create trigger anvil_move after insert or update or delete on %1$s".formatted(table.name())
-                            + " for each row execute function anvil_move.record_change('" + table.name() + "')");
+                    "create trigger anvil_change_log after insert or update or delete on %1$s".formatted(table.name())
+                            + " for each row execute function anvil_change_log.record_change('" + table.name() + "')");
         }
     }
 
     static void remove(PostgresSession source) throws SQLException, InterruptedException {
-        for (String table : source.column("select tgrelid::regclass from pg_trigger where tgname = 'anvil_move'")) {
-            changeTable(source, "drop trigger anvil_move on " + table);
+        for (String table :
+                source.column("select tgrelid::regclass from pg_trigger where tgname = 'anvil_change_log'")) {
+            changeTable(source, "drop trigger anvil_change_log on " + table);
         }
-        source.execute("drop schema if exists anvil_move cascade");
+        source.execute("drop schema if exists anvil_change_log cascade");
     }
 
     /** Locks one table at a time, because locks on several would deadlock with the transactions of requests. */

@@ -86,6 +86,7 @@ final class DatabaseCopy implements AutoCloseable {
         require(
                 source.metadataServices() <= 1,
                 "another node connects to the included PostgreSQL: stop it, and start it with the new URLs afterwards");
+        require(target.metadataServices() == 0, name + " is in use: choose other names with --name-prefix");
         require(target.isTrue("pg_try_advisory_lock(hashtext('anvil_move'))"), "another move writes to " + name);
         require(
                 target.isTrue("""
@@ -139,7 +140,7 @@ final class DatabaseCopy implements AutoCloseable {
     long copyRows() throws SQLException, InterruptedException {
         ChangeLogTriggers.install(source);
         source.execute("begin isolation level repeatable read");
-        source.execute("delete from anvil_move.change");
+        source.execute(ChangeLogTriggers.DROP_CHANGES);
         long rows = 0;
         for (CopiedTable table : tables) {
             rows += source.copy(

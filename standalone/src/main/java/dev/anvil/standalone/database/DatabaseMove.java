@@ -1,13 +1,13 @@
 package dev.anvil.standalone.database;
 
 import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.setting.DatabaseUrls;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
@@ -22,8 +22,8 @@ import org.flywaydb.core.api.FlywayException;
  *   copy → verify → catch up → source refuses connections → last changes → databases.env is written
  * </pre>
  *
- * <p>Writing {@code databases.env} commits the move. {@link InstanceDatabases} acts when this process has released the
- * lock or has died: if the file exists it connects to the new server, otherwise it undoes the changes to the source.
+ * <p>The creation of {@code databases.env} commits the move, and {@link InstanceDatabases} then connects to the new
+ * server. If this process ends before, or hangs in the pause, that class undoes the changes to the source.
  */
 public final class DatabaseMove {
     private static final int MIN_VERSION = 15;
@@ -37,6 +37,7 @@ public final class DatabaseMove {
     private static final long POLL_INTERVAL_MILLIS = 50;
 
     private final DataFolder folder;
+    private final DatabaseMoveFiles files;
     private final DatabaseUrls sources;
     private final PostgresServerUrl server;
     private final List<String> names;
@@ -51,6 +52,7 @@ public final class DatabaseMove {
             String namePrefix,
             StartupProgress progress) {
         this.folder = folder;
+        this.files = new DatabaseMoveFiles(folder);
         this.sources = sources;
         this.server = server;
         this.names = List.of(namePrefix + "_global", namePrefix + "_regional");
@@ -61,17 +63,19 @@ public final class DatabaseMove {
     /** Returns when the instance uses the new server. The result is the time for which it had no database. */
     public Duration run() throws IOException, InterruptedException {
         long pauseBegan;
-        try (DatabaseMoveLock lock = DatabaseMoveLock.acquire(folder)
+        try (Closeable _ = files.tryLock()
                 .orElseThrow(() -> new ClientFailure("another move of the databases in " + folder + " is running"))) {
             if (Files.exists(folder.databases())) {
                 throw new ClientFailure("the databases were already moved: " + folder.databases() + " has their URLs");
             }
             try {
-                pauseBegan = move(lock);
-            } catch (SQLException | FlywayException | ClientFailure e) {
+                pauseBegan = move();
+            } catch (IOException | SQLException | FlywayException | ClientFailure e) {
                 throw new ClientFailure(
-                        "the databases were not moved, and the instance keeps the included PostgreSQL: "
-                                + (e instanceof ClientFailure ? e.getMessage() : FailureMessage.of(e)),
+                        (e instanceof ClientFailure ? e.getMessage() : FailureMessage.of(e)) + "\n"
+                                + (Files.exists(folder.databases())
+                                        ? "The databases were moved nevertheless."
+                                        : "The databases were not moved. The instance keeps the included PostgreSQL."),
                         e);
             }
         }
@@ -80,12 +84,13 @@ public final class DatabaseMove {
     }
 
     /** Returns the beginning of the pause. */
-    private long move(DatabaseMoveLock lock) throws IOException, SQLException, InterruptedException {
-        if (DatabaseMoveLock.isMarked(folder)) {
-            undo(sources, lock);
+    private long move() throws IOException, SQLException, InterruptedException {
+        if (files.isStarted()) {
+            boolean _ = files.cancel();
+            undo(sources);
         }
         createDatabases();
-        try (IncludedServerAccess access = new IncludedServerAccess(sources);
+        try (SourceConnectionGate gate = new SourceConnectionGate(sources);
                 DatabaseCopy global = DatabaseCopy.open(Schema.GLOBAL, sources.global(), targets.global());
                 DatabaseCopy regional = DatabaseCopy.open(Schema.REGIONAL, sources.regional(), targets.regional())) {
             List<DatabaseCopy> copies = List.of(global, regional);
@@ -96,7 +101,7 @@ public final class DatabaseMove {
             for (DatabaseCopy copy : copies) {
                 copy.createSchema();
             }
-            lock.mark();
+            files.markStarted();
             progress.print("copying the rows while the instance serves requests");
             long rows = global.copyRows() + regional.copyRows();
             progress.print("comparing " + HumanReadableText.count(rows, "row"));
@@ -107,18 +112,19 @@ public final class DatabaseMove {
             catchUp(copies);
 
             List<Long> ownSessions = List.of(global.sourceProcessId(), regional.sourceProcessId());
+            files.prepare(targets);
             long pauseBegan = System.nanoTime();
-            access.refuseConnections();
-            access.endSessionsExcept(ownSessions);
+            gate.refuseConnections();
+            gate.endSessionsExcept(ownSessions);
             for (DatabaseCopy copy : copies) {
                 copy.finish(STATEMENT_TIMEOUT_IN_PAUSE);
             }
+            // A session that was just starting was not visible the first time. It may be waiting for a table.
+            gate.endSessionsExcept(ownSessions);
             for (DatabaseCopy copy : copies) {
                 copy.markComplete();
             }
-            // A session that was just starting was not visible the first time. It may be waiting for a table.
-            access.endSessionsExcept(ownSessions);
-            new EnvFile(targets.variables()).write(folder.databases());
+            files.commit();
             return pauseBegan;
         }
     }
@@ -181,17 +187,15 @@ public final class DatabaseMove {
     }
 
     /** Reverts the changes to the source, after a move that was not committed. */
-    static void undo(DatabaseUrls sources, DatabaseMoveLock lock)
-            throws IOException, SQLException, InterruptedException {
-        try (IncludedServerAccess access = new IncludedServerAccess(sources)) {
-            access.endSessionsOfCommands();
-            access.allowConnections();
+    static void undo(DatabaseUrls sources) throws SQLException, InterruptedException {
+        try (SourceConnectionGate gate = new SourceConnectionGate(sources)) {
+            gate.endSessionsOfCommands();
+            gate.allowConnections();
         }
         for (Schema schema : Schema.values()) {
             try (PostgresSession source = PostgresSession.open(sources.of(schema))) {
                 ChangeLogTriggers.remove(source);
             }
         }
-        lock.unmark();
     }
 }

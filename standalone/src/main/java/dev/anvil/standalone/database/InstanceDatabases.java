@@ -5,11 +5,14 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.database.MovedDatabaseUrls;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.setting.PostgresUrl;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
@@ -25,10 +28,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceDatabases.class);
+
+    /** In {@code settings.env}, so that the loss of {@code databases.env} is noticed. */
+    private static final String EXTERNAL = "ANVIL_EXTERNAL_DATABASES";
+
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CHECK_INTERVAL_IN_MOVE = Duration.ofMillis(50);
 
+    /** After this time without a database, the move is cancelled. */
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(20);
+
     private final DataFolder folder;
+    private final DatabaseMoveFiles move;
     private final Runnable afterMove;
     private final BackgroundTask moveCheck = new BackgroundTask("database-move", this::checkMove);
 
@@ -38,8 +49,12 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
     /** Null if the instance has no databases on another server. */
     private volatile @Nullable DatabaseUrls external;
 
+    /** The last time at which no move was in its pause. A pause that the start finds has lasted too long. */
+    private volatile long unpausedNanos = System.nanoTime() - MAX_PAUSE.toNanos();
+
     private InstanceDatabases(DataFolder folder, Runnable afterMove) {
         this.folder = folder;
+        this.move = new DatabaseMoveFiles(folder);
         this.afterMove = afterMove;
     }
 
@@ -52,27 +67,41 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
         Optional<DatabaseUrls> variables = settings.databases();
         if (!settings.roles().runs(ServiceRole.METADATA)) {
             databases.external = variables.orElse(null);
-        } else if (variables.isPresent() && !EmbeddedPostgres.isOwn(folder.postgres(), password, variables.get())) {
+        } else if (variables.isPresent() && !areIncluded(variables.get(), folder, password)) {
             progress.print("using the databases in GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
             databases.external = variables.get();
         } else if (!Files.notExists(folder.databases())) {
             progress.print("using the databases in " + folder.databases());
-            databases.external = DatabaseUrls.read(folder.databases()).orElseThrow();
-            if (DatabaseMoveLock.isMarked(folder)) {
+            databases.external = databases.move.committed().orElseThrow();
+            databases.rememberExternal();
+            if (databases.move.isStarted()) {
                 // The instance was killed before it had stopped the included server.
                 EmbeddedPostgres.stopIfOrphaned(folder.postgres(), System.getenv());
-                DatabaseMoveLock.forget(folder);
+                databases.move.markEnded();
             }
         } else {
-            requireNotJoined(settings);
+            requireNoOtherDatabases(settings);
             databases.startIncluded(password, progress);
         }
         return databases;
     }
 
-    /** A second, empty catalogue in a cluster would contain none of its objects. */
-    private static void requireNotJoined(UpSettings settings) {
+    /** A shell can still have the variables of an earlier anvil.env, also after the old data was deleted. */
+    private static boolean areIncluded(DatabaseUrls urls, DataFolder folder, String password) throws IOException {
+        return Files.exists(folder.databases())
+                ? PostgresUrl.parse("GLOBAL_DATABASE_URL", urls.global())
+                        .password()
+                        .equals(password)
+                : EmbeddedPostgres.isOwn(folder.postgres(), password, urls);
+    }
+
+    /** A second, empty catalogue would contain none of the objects. */
+    private static void requireNoOtherDatabases(UpSettings settings) {
         DataFolder folder = settings.folder();
+        if (settings.remembered().values().containsKey(EXTERNAL)) {
+            throw new ClientFailure(folder.databases() + " is missing, but the databases of this node are on another"
+                    + " server: restore the file, or set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
+        }
         if (settings.remembered().values().containsKey("BOOTSTRAP_ADDRS")) {
             throw new ClientFailure("this node has joined a cluster, so the role metadata needs the databases of that"
                     + " cluster: copy databases.env of another node to " + folder
@@ -93,12 +122,24 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
         if (server == null) {
             return Duration.ZERO;
         }
-        if (!DatabaseMoveLock.isMarked(folder)) {
+        if (!move.isStarted()) {
+            unpausedNanos = System.nanoTime();
             return CHECK_INTERVAL;
         }
-        try (DatabaseMoveLock lock = DatabaseMoveLock.acquire(folder).orElse(null)) {
-            if (lock != null) {
-                endMove(server, lock);
+        try (Closeable lock = move.tryLock().orElse(null)) {
+            Optional<DatabaseUrls> moved = move.committed();
+            if (moved.isPresent()) {
+                switchTo(moved.get(), server);
+            } else if (lock != null) {
+                boolean _ = move.cancel();
+                DatabaseMove.undo(server.urls());
+                move.markEnded();
+                LOG.warn("A move of the databases did not finish; the included PostgreSQL stays in use");
+            } else if (isPausedTooLong() && move.cancel()) {
+                LOG.warn(
+                        "A move of the databases was cancelled, because its pause exceeded {} s",
+                        MAX_PAUSE.toSeconds());
+                DatabaseMove.undo(server.urls());
             }
             return CHECK_INTERVAL_IN_MOVE;
         } catch (IOException | SQLException e) {
@@ -106,20 +147,25 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
         }
     }
 
-    private void endMove(EmbeddedPostgres server, DatabaseMoveLock lock)
-            throws IOException, SQLException, InterruptedException {
-        Optional<DatabaseUrls> moved = DatabaseUrls.read(folder.databases());
-        if (moved.isEmpty()) {
-            DatabaseMove.undo(server.urls(), lock);
-            LOG.warn("A move of the databases did not finish; the included PostgreSQL stays in use");
-            return;
+    private boolean isPausedTooLong() {
+        if (!move.isPrepared()) {
+            unpausedNanos = System.nanoTime();
         }
-        external = moved.get();
+        return System.nanoTime() - unpausedNanos > MAX_PAUSE.toNanos();
+    }
+
+    private void switchTo(DatabaseUrls moved, EmbeddedPostgres server) throws IOException, InterruptedException {
+        external = moved;
         LOG.info("The databases have moved; the included PostgreSQL stops: {}", folder.databases());
         afterMove.run();
+        rememberExternal();
         server.close();
         included = null;
-        DatabaseMoveLock.forget(folder);
+        move.markEnded();
+    }
+
+    private void rememberExternal() throws IOException {
+        PersistedStartOptions.read(folder).with(EXTERNAL, "true").write(folder);
     }
 
     /** Returns the current URLs, or {@link DatabaseUrls#NONE}. */

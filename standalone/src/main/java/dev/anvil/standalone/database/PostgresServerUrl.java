@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * @param options empty, or the query with its question mark
  */
 public record PostgresServerUrl(String server, String database, String options) {
-    private static final Pattern URL = Pattern.compile("(postgres(?:ql)?://[^/?@]+@[^/?]+)(?:/([^/?]*))?([?].*)?");
+    private static final Pattern URL =
+            Pattern.compile("(postgres(?:ql)?://[^/?@#\\s]+@[^/?@#\\s]+)(?:/([^/?@#\\s]*))?([?][^#\\s]*)?");
 
     public static PostgresServerUrl parse(String text) {
         Matcher url = URL.matcher(text.strip());

@@ -46,11 +46,11 @@ final class PostgresSession implements AutoCloseable {
     }
 
     static DataSource dataSource(String url) {
-        PostgresUrl address = PostgresUrl.parse("URL", url);
+        PostgresUrl address =
+                PostgresUrl.parse("URL", url).withOption(PGProperty.APPLICATION_NAME.getName(), "anvil-command");
         Properties properties = new Properties();
         PGProperty.LOGIN_TIMEOUT.set(properties, CONNECT_TIMEOUT_SECONDS);
         PGProperty.TCP_KEEP_ALIVE.set(properties, true);
-        PGProperty.APPLICATION_NAME.set(properties, "anvil-command");
         SimpleDriverDataSource source =
                 new SimpleDriverDataSource(new Driver(), address.jdbcUrl(), address.user(), address.password());
         source.setConnectionProperties(properties);

@@ -3,7 +3,7 @@ package dev.anvil.standalone.join;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.runtime.setting.HostPort;
-import dev.anvil.standalone.database.DirectDatabaseAccessCheck;
+import dev.anvil.standalone.database.MetadataRoleCheck;
 import dev.anvil.standalone.join.InvitationKey.Sender;
 import dev.anvil.standalone.join.PortProbe.UdpResult;
 import dev.anvil.standalone.join.rpc.JoinClient;
@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The steps before this machine starts as a node of the cluster that has invited it. */
 public final class ClusterJoinProcedure {
@@ -106,13 +107,19 @@ public final class ClusterJoinProcedure {
         Files.createDirectories(settings.folder().root());
         Optional<DatabaseUrls> databases = DatabaseUrls.of(cluster);
         Optional<String> obstacle = obstacleToMetadataRole(databases);
+        // The options of this command.
+        others.putAll(settings.remembered().values());
+        others.put(
+                PersistedStartOptions.ROLES,
+                settings.roles().running().stream()
+                        .filter(role -> role != ServiceRole.METADATA || obstacle.isEmpty())
+                        .sorted()
+                        .map(ServiceRole::toString)
+                        .collect(Collectors.joining(",")));
         if (obstacle.isEmpty()) {
-            others.remove(PersistedStartOptions.ROLES);
             new EnvFile(databases.orElseThrow().variables())
                     .write(settings.folder().databases());
         }
-        // The options of this command.
-        others.putAll(settings.remembered().values());
         new EnvFile(secrets).write(settings.folder().secrets());
         new PersistedStartOptions(others).write(settings.folder());
         return obstacle.map(reason -> "This node uses the database through "
@@ -126,7 +133,8 @@ public final class ClusterJoinProcedure {
             return Optional.of("its roles do not include metadata");
         }
         return databases.isEmpty()
-                ? Optional.of("the databases are on that machine; `anvil admin database move` there changes this")
-                : DirectDatabaseAccessCheck.obstacle(databases.get());
+                ? Optional.of(
+                        "the inviting node has no URL of PostgreSQL that other machines can use; see \"Moving the databases\" in docs/operations/scaling.md")
+                : MetadataRoleCheck.obstacle(databases.get());
     }
 }

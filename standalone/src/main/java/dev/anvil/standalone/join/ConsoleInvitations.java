@@ -8,18 +8,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.BooleanSupplier;
 
 /** Creates the same invitations as {@code anvil admin nodes invite}, for a node that is in a network. */
-public record ConsoleInvitations(UpSettings settings) implements NodeInviter {
+public record ConsoleInvitations(UpSettings settings, Invitations invitations) implements NodeInviter {
     @Override
-    public synchronized String invite(String actor, Duration validity) {
+    public String invite(String actor, Duration validity, BooleanSupplier stillPermitted) {
         try {
             return new JoinToken(
                             settings.network().orElseThrow().host(),
                             settings.api().port(),
                             settings.s3().port(),
                             settings.cluster().listen().port(),
-                            new Invitations(settings.folder()).create(Instant.now(), validity, actor))
+                            invitations.create(Instant.now(), validity, actor, stillPermitted))
                     .command();
         } catch (ClientFailure e) {
             throw new ServiceFailure(

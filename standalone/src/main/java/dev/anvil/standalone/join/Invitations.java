@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -26,19 +28,36 @@ public final class Invitations {
     private static final String KEY = "KEY";
     private static final String EXPIRES = "EXPIRES";
     private static final String INVITED_BY = "INVITED_BY";
+    private static final String CONDITIONAL = "CONDITIONAL";
     private static final int MAX_VALID = 16;
 
     private final Path folder;
+
+    /** By the id of an invitation. They are not stored, so a restart ends the invitations that have one. */
+    private final Map<String, BooleanSupplier> conditions = new ConcurrentHashMap<>();
 
     public Invitations(DataFolder instance) {
         this.folder = instance.invitations();
     }
 
     /** @param invitedBy the actor in the audit log */
-    record Invitation(InvitationKey key, Instant expires, String invitedBy) {}
+    record Invitation(InvitationKey key, Instant expires, String invitedBy, boolean conditional) {}
 
     /** Creates an invitation and returns its code. */
     public byte[] create(Instant now, Duration validity, String invitedBy) throws IOException {
+        return store(now, validity, invitedBy, false);
+    }
+
+    /** Creates an invitation that is valid only while the condition holds. */
+    synchronized byte[] create(Instant now, Duration validity, String invitedBy, BooleanSupplier condition)
+            throws IOException {
+        byte[] code = store(now, validity, invitedBy, true);
+        conditions.keySet().removeIf(id -> Files.notExists(file(id)));
+        conditions.put(InvitationKey.of(code).id(), condition);
+        return code;
+    }
+
+    private byte[] store(Instant now, Duration validity, String invitedBy, boolean conditional) throws IOException {
         Files.createDirectories(folder);
         if (valid(now).size() >= MAX_VALID) {
             throw new ClientFailure(
@@ -50,7 +69,8 @@ public final class Invitations {
         new EnvFile(Map.of(
                         KEY, HexFormat.of().formatHex(key.key()),
                         EXPIRES, now.plus(validity).toString(),
-                        INVITED_BY, invitedBy))
+                        INVITED_BY, invitedBy,
+                        CONDITIONAL, String.valueOf(conditional)))
                 .write(file(key.id()));
         // The administrator of the machine may have created it, and the instance runs as another user.
         UserPrincipal owner = Files.getOwner(folder.toAbsolutePath().getParent());
@@ -77,7 +97,10 @@ public final class Invitations {
 
     Optional<Invitation> find(String id, Instant now) {
         return id.matches("[0-9a-f]{32}")
-                ? read(file(id)).filter(found -> found.expires().isAfter(now))
+                ? read(file(id))
+                        .filter(found -> found.expires().isAfter(now))
+                        .filter(found -> !found.conditional()
+                                || conditions.getOrDefault(id, () -> false).getAsBoolean())
                 : Optional.empty();
     }
 
@@ -89,7 +112,8 @@ public final class Invitations {
                             file.getFileName().toString(),
                             HexFormat.of().parseHex(content.get(KEY).orElseThrow())),
                     Instant.parse(content.get(EXPIRES).orElseThrow()),
-                    content.get(INVITED_BY).orElseThrow()));
+                    content.get(INVITED_BY).orElseThrow(),
+                    content.get(CONDITIONAL).equals(Optional.of("true"))));
         } catch (IOException | DateTimeException | IllegalArgumentException | NoSuchElementException _) {
             // It was used in the meantime, or is not an invitation.
             return Optional.empty();

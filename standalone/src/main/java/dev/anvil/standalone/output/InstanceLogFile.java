@@ -75,6 +75,9 @@ public final class InstanceLogFile {
         context.getLogger("org.springframework").setLevel(Level.WARN);
         context.getLogger("org.apache").setLevel(Level.WARN);
         context.getLogger("com.zaxxer.hikari").setLevel(Level.WARN);
+        // As in metadata.yml: the health check reports a database that is not reachable, in one line.
+        context.getLogger("com.zaxxer.hikari.pool.ProxyConnection").setLevel(Level.ERROR);
+        context.getLogger("com.zaxxer.hikari.pool.PoolBase").setLevel(Level.ERROR);
         // As in anvil-service.yml, which has the reasons.
         context.getLogger("io.grpc.internal.ManagedChannelImpl").setLevel(Level.ERROR);
         context.getLogger("io.netty.handler.codec.http2").setLevel(Level.WARN);

@@ -96,6 +96,7 @@ public final class ServiceLauncher implements AutoCloseable {
     private final UpSettings settings;
     private final CompletableFuture<InstanceDatabases> databases;
     private final StartupProgress progress;
+    private final Invitations invitations;
 
     /** The certificates for connections to other nodes, if they use TLS. */
     private final Optional<ClusterTls> tls;
@@ -113,6 +114,7 @@ public final class ServiceLauncher implements AutoCloseable {
         this.variables = variables;
         this.settings = settings;
         this.progress = progress;
+        this.invitations = new Invitations(settings.folder());
         ClusterSecret secret = ClusterSecret.of(variables.secrets().cluster());
         this.tls = ClusterTls.of(System.getenv())
                 .or(() -> settings.network().map(_ -> ClusterCertificates.issue(secret, Instant.now())));
@@ -274,7 +276,7 @@ public final class ServiceLauncher implements AutoCloseable {
             RunningService.register(context, "joinService", BindableService.class, this::joinService);
             if (settings.invitesFromConsole()) {
                 RunningService.register(
-                        context, "nodeInviter", NodeInviter.class, () -> new ConsoleInvitations(settings));
+                        context, "nodeInviter", NodeInviter.class, () -> new ConsoleInvitations(settings, invitations));
             }
             return;
         }
@@ -295,7 +297,7 @@ public final class ServiceLauncher implements AutoCloseable {
 
     private JoinGrpcService joinService() {
         JoinRequestHandler admission = new JoinRequestHandler(
-                new Invitations(settings.folder()),
+                invitations,
                 () -> NewNodeEnvironmentVariables.forNewNode(
                         settings, variables.secrets(), databases.join().external()),
                 new AuditLogClient(() -> channels.open(metadata()))::nodeJoined,

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,21 @@ class JoinRequestHandlerTest {
         }
         assertThat(audit).isEmpty();
         assertThat(joinWithOpenPorts(code).values()).isEqualTo(SETTINGS);
+    }
+
+    @Test
+    void invitationOfAnAdministratorEndsWithTheAccountAndWithTheProcess() throws IOException {
+        AtomicBoolean exists = new AtomicBoolean(true);
+        assertThat(joinWithOpenPorts(invitations.create(now, VALIDITY, "ada", exists::get))
+                        .values())
+                .isEqualTo(SETTINGS);
+
+        byte[] code = invitations.create(now, VALIDITY, "ada", exists::get);
+        assertThat(new Invitations(new DataFolder(data))
+                        .find(InvitationKey.of(code).id(), now))
+                .isEmpty();
+        exists.set(false);
+        assertThatThrownBy(() -> joinWithOpenPorts(code)).isInstanceOf(ServiceFailure.class);
     }
 
     @Test

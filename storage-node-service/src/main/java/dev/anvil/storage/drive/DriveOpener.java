@@ -12,6 +12,7 @@ import dev.anvil.storage.engine.Superblock;
 import dev.anvil.storage.engine.SuperblockStore;
 import dev.anvil.storage.engine.disk.DriveProbe;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,6 @@ final class DriveOpener implements AutoCloseable {
     private static final int MAX_PERCENT_FOR_DIRECT_IO = 75;
 
     private final StorageSettings settings;
-    private final MemoryAccount buffers;
     private final MissingMountDetector mounts;
     private final InstantSource clock;
     private final SecureRandom random = new SecureRandom();
@@ -51,15 +51,15 @@ final class DriveOpener implements AutoCloseable {
     /** One entry per file system, so that its drives share one reserve. */
     private final Map<Object, SharedFileSystemSpace> spaces = new ConcurrentHashMap<>();
 
-    /** Whether the buffers for direct I/O are reserved, by folder. A drive keeps them when it is opened again. */
-    private final Map<Path, Boolean> directIo = new ConcurrentHashMap<>();
+    /** The folders that have buffers for direct writes. This includes those whose disk is mounted later. */
+    private final Set<Path> writingDirectly;
 
     private volatile LastKnownDriveFolders knownDrives = LastKnownDriveFolders.NONE;
 
     private volatile boolean closed;
 
     DriveOpener(StorageSettings settings, MissingMountDetector mounts, MemoryAccount buffers, InstantSource clock) {
-        this.buffers = buffers;
+        this.writingDirectly = settings.directWrites() ? reserveBuffers(settings.folders(), buffers) : Set.of();
         this.mounts = mounts;
         this.settings = settings;
         this.clock = clock;
@@ -255,19 +255,30 @@ final class DriveOpener implements AutoCloseable {
                 .orElseGet(SharedFileSystemSpace::new);
         return new FileSystemDriveDirectory(
                 folder,
-                settings.directWrites() && directIo.computeIfAbsent(folder, this::reserveDirectIoBuffers),
+                writingDirectly.contains(folder)
+                        ? DirectIo.READS_AND_WRITES
+                        : settings.directWrites() ? DirectIo.READS : DirectIo.NONE,
                 SharedFileSystemDetector.countDrives(folder, settings.folders()),
                 space);
     }
 
-    private boolean reserveDirectIoBuffers(Path folder) {
-        long bytes = FileSystemDriveDirectory.MAX_DIRECT_IO_BYTES;
-        if (buffers.usedBytes() + bytes <= buffers.maxBytes() * MAX_PERCENT_FOR_DIRECT_IO / 100
-                && buffers.tryReserve(bytes)) {
-            return true;
+    /** Returns the folders for which the account has buffers for direct writes. */
+    private static Set<Path> reserveBuffers(List<Path> folders, MemoryAccount account) {
+        long available = account.maxBytes() * MAX_PERCENT_FOR_DIRECT_IO / 100;
+        long forReads = Math.min(available, folders.size() * FileSystemDriveDirectory.DIRECT_READ_BYTES);
+        int count =
+                (int) Math.min(folders.size(), (available - forReads) / FileSystemDriveDirectory.DIRECT_WRITE_BYTES);
+        if (!account.tryReserve(forReads + count * FileSystemDriveDirectory.DIRECT_WRITE_BYTES)) {
+            throw new IllegalStateException(
+                    "the account " + account.name() + " was used before the drives were opened");
         }
-        LOG.info("Drive uses the page cache, because -XX:MaxDirectMemorySize is too low for direct I/O: {}", folder);
-        return false;
+        if (count < folders.size()) {
+            LOG.info(
+                    "Some drives write through the page cache; raise -XX:MaxDirectMemorySize to change this: {} of {}",
+                    folders.size() - count,
+                    folders.size());
+        }
+        return Set.copyOf(folders.subList(0, count));
     }
 
     private LocalDrive open(Claim claim, NodeId node, Set<DriveId> ids) {

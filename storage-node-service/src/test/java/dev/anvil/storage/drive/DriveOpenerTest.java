@@ -32,15 +32,19 @@ class DriveOpenerTest {
     @TempDir
     private Path root;
 
-    private final MemoryAccount buffers =
-            new MemoryBudget(1 << 30, 1 << 30).open("drive-buffers", MemoryArea.DIRECT, 20 << 20);
+    private static MemoryAccount buffers() {
+        return new MemoryBudget(1 << 30, 1 << 30).open("drive-buffers", MemoryArea.DIRECT, 20 << 20);
+    }
 
     @Test
-    void onlyAsManyDrivesUseDirectIoAsTheAccountHasBuffersFor() throws Exception {
+    void onlyAsManyDrivesWriteDirectlyAsTheAccountHasBuffersFor() throws Exception {
+        MemoryAccount buffers = buffers();
         try (DriveOpener opener = new DriveOpener(
                 settings("a", "b", "c", "d"), MissingMountDetector.OF_THIS_MACHINE, buffers, Instant::now)) {
             assertThat(opener.openAll().open()).hasSize(4);
-            assertThat(buffers.usedBytes()).isEqualTo(2 * FileSystemDriveDirectory.MAX_DIRECT_IO_BYTES);
+            assertThat(buffers.usedBytes())
+                    .isEqualTo(4 * FileSystemDriveDirectory.DIRECT_READ_BYTES
+                            + 2 * FileSystemDriveDirectory.DIRECT_WRITE_BYTES);
         }
     }
 
@@ -148,7 +152,7 @@ class DriveOpenerTest {
                 Files.writeString(root.resolve("mounts"), "/dev/sda1 / ext4 rw 0 0\n"));
         StorageSettings settings = settings("disk 1", "disk-2/anvil");
 
-        try (DriveOpener opener = new DriveOpener(settings, mounts, buffers, InstantSource.system())) {
+        try (DriveOpener opener = new DriveOpener(settings, mounts, buffers(), InstantSource.system())) {
             assertThatThrownBy(opener::openAll)
                     .hasMessageContainingAll("no disk is mounted at " + first, "no disk is mounted at " + second);
         }
@@ -156,7 +160,7 @@ class DriveOpenerTest {
         assertThat(second).isEmptyDirectory();
 
         Files.writeString(mounts.mounted(), entries);
-        try (DriveOpener opener = new DriveOpener(settings, mounts, buffers, InstantSource.system())) {
+        try (DriveOpener opener = new DriveOpener(settings, mounts, buffers(), InstantSource.system())) {
             assertThat(opener.openAll().open()).hasSize(2);
         }
     }
@@ -289,7 +293,7 @@ class DriveOpenerTest {
             return Instant.now();
         };
         try (DriveOpener opener =
-                new DriveOpener(settings("disk-1", "disk-2"), MissingMountDetector.OF_THIS_MACHINE, buffers, clock)) {
+                new DriveOpener(settings("disk-1", "disk-2"), MissingMountDetector.OF_THIS_MACHINE, buffers(), clock)) {
             LocalDrives drives = opener.openAll();
             assertThat(drives.open()).hasSize(1);
             assertThat(drives.all())
@@ -302,7 +306,7 @@ class DriveOpenerTest {
     }
 
     private DriveOpener opener(String... folders) {
-        return new DriveOpener(settings(folders), MissingMountDetector.OF_THIS_MACHINE, buffers, Instant::now);
+        return new DriveOpener(settings(folders), MissingMountDetector.OF_THIS_MACHINE, buffers(), Instant::now);
     }
 
     private StorageSettings settings(String... folders) {

@@ -6,6 +6,7 @@ import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.disk.ZeroFiller;
 import java.io.IOException;
@@ -86,7 +87,10 @@ class DriveSpeedIT {
      */
     private void leaveDeadSegments(String name, int count) throws IOException {
         FileSystemDriveDirectory disk = new FileSystemDriveDirectory(
-                Files.createDirectories(folder.resolve(name)), true, 1, new SharedFileSystemSpace());
+                Files.createDirectories(folder.resolve(name)),
+                DirectIo.READS_AND_WRITES,
+                1,
+                new SharedFileSystemSpace());
         for (int i = 1; i <= count; i++) {
             try (DriveFile file = disk.create("spare-" + i)) {
                 ZeroFiller.write(0, DriveSettings.DEFAULTS.segmentBytes(), file::write);
@@ -266,7 +270,8 @@ class DriveSpeedIT {
 
     private Drive open(String name, Superblock superblock) throws IOException {
         Path path = Files.createDirectories(folder.resolve(name));
-        FileSystemDriveDirectory disk = new FileSystemDriveDirectory(path, true, 1, new SharedFileSystemSpace());
+        FileSystemDriveDirectory disk =
+                new FileSystemDriveDirectory(path, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
         SuperblockStore store = new SuperblockStore(disk);
         if (store.read().isEmpty()) {
             store.write(superblock);

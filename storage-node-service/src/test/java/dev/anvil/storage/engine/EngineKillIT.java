@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -38,7 +39,8 @@ class EngineKillIT {
 
     @Test
     void acknowledgedShardsSurviveAKill() throws Exception {
-        FileSystemDriveDirectory disk = new FileSystemDriveDirectory(folder, true, 1, new SharedFileSystemSpace());
+        FileSystemDriveDirectory disk =
+                new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
         Superblock superblock = Superblock.create(NodeId.create());
         new SuperblockStore(disk).write(superblock);
         for (int kill = 0; kill < KILLS; kill++) {

@@ -2,6 +2,7 @@ package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
@@ -29,8 +30,8 @@ final class EngineProcess {
     private EngineProcess() {}
 
     public static void main(String[] args) throws Exception {
-        FileSystemDriveDirectory disk =
-                new FileSystemDriveDirectory(Path.of(args[0]), true, 1, new SharedFileSystemSpace());
+        FileSystemDriveDirectory disk = new FileSystemDriveDirectory(
+                Path.of(args[0]), DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
         Superblock superblock = new SuperblockStore(disk).read().orElseThrow();
         Drive drive = Drive.open(
                 disk, superblock, SETTINGS, ScrubSettings.DEFAULTS, InstantSource.system(), new SplittableRandom());

@@ -10,6 +10,7 @@ import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.storage.engine.StorageFailure.DriveFailed;
 import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +45,8 @@ class RealDiskIT {
     void mount() throws IOException, InterruptedException {
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=16m", "anvil-test", folder.toString()), "cannot mount");
         Superblock superblock = Superblock.create(NodeId.create());
-        FileSystemDriveDirectory disk = new FileSystemDriveDirectory(folder, true, 1, new SharedFileSystemSpace());
+        FileSystemDriveDirectory disk =
+                new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
         new SuperblockStore(disk).write(superblock);
         drive = Drive.open(
                 disk,
@@ -97,7 +99,8 @@ class RealDiskIT {
         Superblock superblock = drive.superblock();
         drive.close();
         assumeTrue(run("mount", "-o", "remount,ro", folder.toString()), "cannot remount");
-        FileSystemDriveDirectory disk = new FileSystemDriveDirectory(folder, true, 1, new SharedFileSystemSpace());
+        FileSystemDriveDirectory disk =
+                new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
         assertThatThrownBy(() -> new SuperblockStore(disk).read())
                 .as("a read-only folder is not opened as a drive")
                 .isInstanceOf(IOException.class);

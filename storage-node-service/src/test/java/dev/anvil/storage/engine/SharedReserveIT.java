@@ -9,6 +9,7 @@ import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ class SharedReserveIT {
         for (int i = 0; i < DRIVES; i++) {
             Path own = folder.resolve("drive-" + i);
             FileSystemDriveDirectory.createFolder(own);
-            FileSystemDriveDirectory disk = new FileSystemDriveDirectory(own, false, DRIVES, space);
+            FileSystemDriveDirectory disk = new FileSystemDriveDirectory(own, DirectIo.NONE, DRIVES, space);
             Superblock superblock = Superblock.create(NodeId.create());
             new SuperblockStore(disk).write(superblock);
             drives.add(Drive.open(

@@ -37,7 +37,7 @@ public final class ListingProtoConverter {
         return new ListQuery(
                 IdBytesConverter.bucketToRead(message.getBucketId()),
                 PostgresTextValidator.of("the prefix", message.getPrefix()),
-                PostgresTextValidator.of("the delimiter", message.getDelimiter()),
+                PostgresTextValidator.delimiter(message.getDelimiter()),
                 PostgresTextValidator.of("the marker", message.getAfter()),
                 message.getLimit());
     }
@@ -57,7 +57,7 @@ public final class ListingProtoConverter {
         return new VersionQuery(
                 IdBytesConverter.bucketToRead(message.getBucketId()),
                 PostgresTextValidator.of("the prefix", message.getPrefix()),
-                PostgresTextValidator.of("the delimiter", message.getDelimiter()),
+                PostgresTextValidator.delimiter(message.getDelimiter()),
                 PostgresTextValidator.of("the key marker", message.getKeyMarker()),
                 message.getVersionIdMarker(),
                 message.getLimit());

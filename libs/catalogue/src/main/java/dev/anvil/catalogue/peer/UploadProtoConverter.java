@@ -221,7 +221,7 @@ public final class UploadProtoConverter {
         return new UploadQuery(
                 IdBytesConverter.bucket(message.getBucketId()),
                 PostgresTextValidator.of("the prefix", message.getPrefix()),
-                PostgresTextValidator.of("the delimiter", message.getDelimiter()),
+                PostgresTextValidator.delimiter(message.getDelimiter()),
                 PostgresTextValidator.of("the key marker", message.getKeyMarker()),
                 PostgresTextValidator.of("the upload marker", message.getUploadIdMarker()),
                 message.getLimit());

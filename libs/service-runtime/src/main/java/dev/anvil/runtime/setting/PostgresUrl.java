@@ -4,6 +4,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ public record PostgresUrl(String jdbcUrl, String user, String password) {
     private static final String TARGET = "targetServerType";
     private static final Pattern URL =
             Pattern.compile("postgres(ql)?://(?<authority>[^/?#\\s]+)(?<path>/[^/?#\\s]+)([?](?<query>[^#\\s]*))?");
+    private static final Pattern PASSWORD_OPTION = Pattern.compile("(?i)(password=)[^&]*");
     private static final int DEFAULT_PORT = 5432;
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9._-]+|\\[[0-9a-fA-F:.]+])(:[0-9]{1,5})?");
 
@@ -35,6 +37,8 @@ public record PostgresUrl(String jdbcUrl, String user, String password) {
         for (String host : authority.substring(atSign + 1).split(",", -1)) {
             hosts.add(withPort(variable, host));
         }
+        // The message of the driver about an invalid URL would contain the options, which can be passwords.
+        String _ = decoded(variable, url.group("path") + Objects.toString(url.group("query"), ""));
         return new PostgresUrl(
                 "jdbc:postgresql://" + String.join(",", hosts) + url.group("path")
                         + options(url.group("query"), hosts.size() > 1),
@@ -42,11 +46,20 @@ public record PostgresUrl(String jdbcUrl, String user, String password) {
                 credentials.length < 2 ? "" : decoded(variable, credentials[1]));
     }
 
+    /** Returns the URL with an option that replaces one of the same name. Neither part may need URL encoding. */
+    public PostgresUrl withOption(String name, String value) {
+        return new PostgresUrl(jdbcUrl + (jdbcUrl.contains("?") ? "&" : "?") + name + "=" + value, user, password);
+    }
+
     private static String withPort(String variable, String host) {
         if (!HOST.matcher(host).matches()) {
             throw invalid(variable, "has an invalid host");
         }
         boolean hasPort = host.lastIndexOf(':') > host.lastIndexOf(']');
+        int port = hasPort ? Integer.parseInt(host.substring(host.lastIndexOf(':') + 1)) : DEFAULT_PORT;
+        if (port < 1 || port > 65_535) {
+            throw invalid(variable, "has an invalid port");
+        }
         return hasPort ? host : host + ":" + DEFAULT_PORT;
     }
 
@@ -63,7 +76,7 @@ public record PostgresUrl(String jdbcUrl, String user, String password) {
             // URLDecoder would replace a plus by a space, but in this part of a URL it stands for itself.
             return URLDecoder.decode(encoded.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException _) {
-            throw invalid(variable, "has an invalid % encoding in its user or password");
+            throw invalid(variable, "has an invalid % encoding");
         }
     }
 
@@ -75,8 +88,9 @@ public record PostgresUrl(String jdbcUrl, String user, String password) {
                 "write it as postgres://USER:PASSWORD@HOST:PORT/DATABASE, with special characters of the password URL-encoded");
     }
 
+    /** Contains no password, also not one of the options {@code password} and {@code sslpassword}. */
     @Override
     public String toString() {
-        return jdbcUrl;
+        return PASSWORD_OPTION.matcher(jdbcUrl).replaceAll("$1***");
     }
 }

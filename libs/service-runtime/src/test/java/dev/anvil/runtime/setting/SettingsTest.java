@@ -55,6 +55,8 @@ class SettingsTest {
                 "postgres://u:secret-word@/db",
                 "postgres://u:secret-word@ho st/db",
                 "postgres://u:secret-word%zz@db/db",
+                "postgres://u@db:99999/db?password=secret-word",
+                "postgres://u@db/db?password=secret-word%zz",
                 "postgres://u:secret-word@db-1,/db",
                 "postgres://u:secret-word@db-1:port/db",
                 "postgres://u:secret-word@db-1"
@@ -64,5 +66,11 @@ class SettingsTest {
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("GLOBAL_DATABASE_URL")
                 .hasMessageNotContaining("secret-word");
+    }
+
+    @Test
+    void passwordsInTheOptionsOfADatabaseAreNotShown() {
+        assertThat(PostgresUrl.parse("URL", "postgres://u@db/db?password=a&sslmode=require&sslpassword=b"))
+                .hasToString("jdbc:postgresql://db:5432/db?password=***&sslmode=require&sslpassword=***");
     }
 }

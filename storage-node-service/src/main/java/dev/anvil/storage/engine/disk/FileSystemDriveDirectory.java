@@ -19,22 +19,31 @@ import org.jspecify.annotations.Nullable;
 
 /** A {@link DriveDirectory} in a folder of a file system. */
 public final class FileSystemDriveDirectory implements DriveDirectory {
-    /** The buffers of one drive: one that is filled, three that are written, one for zeros, and one for the scrub. */
-    public static final long MAX_DIRECT_IO_BYTES = 6L * DirectWriteBufferPool.BYTES;
+    public static final long DIRECT_READ_BYTES = DirectWriteBufferPool.BYTES;
+
+    /** One buffer is filled, three are written, and one contains zeros. */
+    public static final long DIRECT_WRITE_BYTES = 5L * DirectWriteBufferPool.BYTES;
+
+    /** What bypasses the page cache, if the file system supports it. */
+    public enum DirectIo {
+        NONE,
+        /** The reads that check the drive. */
+        READS,
+        READS_AND_WRITES
+    }
 
     private final Path folder;
-    private final boolean directIo;
+    private final DirectIo directIo;
     private final int driveCount;
     private final SharedFileSystemSpace space;
     private final DirectWriteBufferPool staging = new DirectWriteBufferPool();
     private volatile @Nullable FileStore fileStore;
 
     /**
-     * @param directIo whether large writes bypass the page cache, if the file system supports it
      * @param driveCount how many drives are on this file system; each counts an equal part of its space
      * @param space the same object for all of them
      */
-    public FileSystemDriveDirectory(Path folder, boolean directIo, int driveCount, SharedFileSystemSpace space) {
+    public FileSystemDriveDirectory(Path folder, DirectIo directIo, int driveCount, SharedFileSystemSpace space) {
         this.folder = folder;
         this.directIo = directIo;
         this.driveCount = driveCount;
@@ -79,7 +88,7 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
 
     @Override
     public boolean allocate(String name, long bytes) throws IOException {
-        if (!directIo) {
+        if (directIo != DirectIo.READS_AND_WRITES) {
             return false;
         }
         create(name).close();
@@ -102,7 +111,7 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
 
     @Override
     public ReadableFile openUncached(String name) throws IOException {
-        ReadableFile direct = directIo ? DirectReader.open(folder.resolve(name), staging) : null;
+        ReadableFile direct = directIo != DirectIo.NONE ? DirectReader.open(folder.resolve(name), staging) : null;
         // Without direct I/O, the file is read through the page cache.
         return direct != null ? direct : open(name);
     }
@@ -111,7 +120,7 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
         Path file = folder.resolve(name);
         FileChannel channel = openChannel(file, options);
         try {
-            DirectWriter direct = directIo ? DirectWriter.open(file, staging) : null;
+            DirectWriter direct = directIo == DirectIo.READS_AND_WRITES ? DirectWriter.open(file, staging) : null;
             ChannelFile channelFile = ChannelFile.forOverwriting(channel, direct);
             return direct != null && channelFile.size() > 0
                     ? new WriteCombiningFile(channelFile, direct, staging)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -40,8 +41,12 @@ class FileSystemDriveDirectoryTest {
         byte[] earlier = new byte[bytesOfEarlier];
         random.nextBytes(earlier);
         Files.write(folder.resolve("file"), earlier);
-        try (DriveFile file =
-                new FileSystemDriveDirectory(folder, pastTheCache, 1, new SharedFileSystemSpace()).reopen("file")) {
+        try (DriveFile file = new FileSystemDriveDirectory(
+                        folder,
+                        pastTheCache ? DirectIo.READS_AND_WRITES : DirectIo.NONE,
+                        1,
+                        new SharedFileSystemSpace())
+                .reopen("file")) {
             while (end < expected.length - (3 << 20)) {
                 if (random.nextInt(8) == 0) {
                     file.prepare(end, ByteBuffer.allocateDirect(random.nextInt(1 << 20)));
@@ -76,7 +81,11 @@ class FileSystemDriveDirectoryTest {
         byte[] content = new byte[2_500_007];
         new SplittableRandom(5).nextBytes(content);
         Files.write(folder.resolve("file"), content);
-        try (ReadableFile stored = new FileSystemDriveDirectory(folder, pastTheCache, 1, new SharedFileSystemSpace())
+        try (ReadableFile stored = new FileSystemDriveDirectory(
+                        folder,
+                        pastTheCache ? DirectIo.READS_AND_WRITES : DirectIo.NONE,
+                        1,
+                        new SharedFileSystemSpace())
                 .openUncached("file")) {
             for (int from : new int[] {0, 1, 4_096, 1_048_575, 2_499_000, content.length - 1, content.length}) {
                 ByteBuffer read = ByteBuffer.allocate(1_100_000);
@@ -90,7 +99,8 @@ class FileSystemDriveDirectoryTest {
     /** Otherwise each of the small writes that follow would wait until the drive has read its page. */
     @Test
     void overwritesWithoutReadingFirst() throws Exception {
-        FileSystemDriveDirectory disk = new FileSystemDriveDirectory(folder, true, 1, new SharedFileSystemSpace());
+        FileSystemDriveDirectory disk =
+                new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
         try (DriveFile file = disk.create("spare")) {
             file.write(0, ByteBuffer.allocateDirect(4 << 20));
             file.sync();
@@ -115,7 +125,8 @@ class FileSystemDriveDirectoryTest {
 
     @Test
     void allocatedFileHasItsSpaceBeforeItIsWritten() throws Exception {
-        FileSystemDriveDirectory disk = new FileSystemDriveDirectory(folder, true, 1, new SharedFileSystemSpace());
+        FileSystemDriveDirectory disk =
+                new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
         assumeTrue(disk.allocate("allocated", 4 << 20), "the file system cannot allocate space");
         assertThat(numberFrom("stat --format %b '" + folder.resolve("allocated") + "'"))
                 .as("blocks of 512 bytes")
@@ -125,7 +136,8 @@ class FileSystemDriveDirectoryTest {
     /** The caller then uses a file that grows. */
     @Test
     void fileThatIsLargerThanTheFileSystemIsNotCreated() throws Exception {
-        FileSystemDriveDirectory disk = new FileSystemDriveDirectory(folder, true, 1, new SharedFileSystemSpace());
+        FileSystemDriveDirectory disk =
+                new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
         assertThat(disk.allocate("allocated", 1L << 60)).isFalse();
         assertThat(disk.list()).isEmpty();
     }
@@ -172,8 +184,9 @@ class FileSystemDriveDirectoryTest {
     /** Otherwise each of the small writes that follow would wait until the drive has read its page. */
     @Test
     void preallocatedPagesStayInThePageCache() throws Exception {
-        try (DriveFile file =
-                new FileSystemDriveDirectory(folder, true, 1, new SharedFileSystemSpace()).create("prepared")) {
+        try (DriveFile file = new FileSystemDriveDirectory(
+                        folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace())
+                .create("prepared")) {
             file.prepare(100, ByteBuffer.allocate(4 << 20));
             file.sync();
         }
@@ -182,8 +195,12 @@ class FileSystemDriveDirectoryTest {
 
     private long cachedAfterWriting(boolean pastTheCache) throws Exception {
         String name = "cached-" + pastTheCache;
-        try (DriveFile file =
-                new FileSystemDriveDirectory(folder, pastTheCache, 1, new SharedFileSystemSpace()).create(name)) {
+        try (DriveFile file = new FileSystemDriveDirectory(
+                        folder,
+                        pastTheCache ? DirectIo.READS_AND_WRITES : DirectIo.NONE,
+                        1,
+                        new SharedFileSystemSpace())
+                .create(name)) {
             file.write(0, ByteBuffer.allocate(100));
             for (int i = 0; i < 32; i++) {
                 file.write(100 + i * (256L << 10), ByteBuffer.allocate(256 << 10));

@@ -7,14 +7,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Closes and opens the databases of the included PostgreSQL for their clients. The state outlasts a restart. */
-final class IncludedServerAccess implements AutoCloseable {
-    private static final String END_SESSIONS =
-            "select pg_terminate_backend(pid) from pg_stat_activity where datname <> current_database() and ";
-
+final class SourceConnectionGate implements AutoCloseable {
     private final List<String> databases;
     private final PostgresSession session;
 
-    IncludedServerAccess(DatabaseUrls urls) throws SQLException {
+    SourceConnectionGate(DatabaseUrls urls) throws SQLException {
         databases = Stream.of(urls.global(), urls.regional())
                 .map(url -> PostgresServerUrl.parse(url).database())
                 .toList();
@@ -37,13 +34,15 @@ final class IncludedServerAccess implements AutoCloseable {
     }
 
     void endSessionsExcept(List<Long> processIds) throws SQLException {
-        session.execute(END_SESSIONS + "pid not in ("
-                + processIds.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ")");
+        session.execute(
+                "select pg_terminate_backend(pid) from pg_stat_activity where datname <> current_database() and pid not in ("
+                        + processIds.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ")");
     }
 
-    /** A statement of a killed command continues, with its locks, until it tries to send its result. */
+    /** A statement of a killed command continues, with its locks, and a stopped command could continue later. */
     void endSessionsOfCommands() throws SQLException {
-        session.execute(END_SESSIONS + "application_name = current_setting('application_name')");
+        session.execute("select pg_terminate_backend(pid, 5000) from pg_stat_activity"
+                + " where application_name = current_setting('application_name') and pid <> pg_backend_pid()");
     }
 
     @Override

@@ -6,11 +6,11 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /** Decides whether a joining node can run a metadata service of its own. */
-public final class DirectDatabaseAccessCheck {
+public final class MetadataRoleCheck {
     /** With the default size of the pools: two of 16, two health checks, and the session for notifications. */
     private static final int CONNECTIONS_PER_SERVICE = 35;
 
-    private DirectDatabaseAccessCheck() {}
+    private MetadataRoleCheck() {}
 
     /** Returns why this machine cannot use the databases, or empty if it can. */
     public static Optional<String> obstacle(DatabaseUrls urls) {
