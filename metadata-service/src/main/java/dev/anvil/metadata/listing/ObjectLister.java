@@ -41,7 +41,8 @@ public final class ObjectLister {
 
     /**
      * Returns a page in the form that {@link PackedListingParser} reads, which is several times cheaper than {@link
-     * #objects}. Returns empty for the past of a bucket, a bucket with layers, and a page that has very many common prefixes or delete markers.
+     * #objects}. Returns empty for the past of a bucket, a bucket with layers, and a page that has very many common
+     * prefixes or delete markers.
      */
     public Optional<byte[]> packedObjects(ListQuery query) {
         if (query.bucket().at() != null || query.limit() == 0) {
