@@ -80,7 +80,8 @@ final class MoveDatabaseCommand implements Callable<Integer> {
         Thread interrupted = new Thread(() -> System.err.println(
                 Files.exists(folder.databases())
                         ? "The databases were moved."
-                        : "The move was interrupted. The instance keeps the included PostgreSQL."));
+                        : "The move was interrupted. Unless " + folder.databases()
+                                + " exists, the instance keeps the included PostgreSQL."));
         Runtime.getRuntime().addShutdownHook(interrupted);
         Duration pause;
         try {

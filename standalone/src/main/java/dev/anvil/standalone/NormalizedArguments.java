@@ -27,7 +27,7 @@ record NormalizedArguments(List<String> all) {
         } else if (command.matches("admin databases? move")) {
             words.subList(0, 3).clear();
             words.addFirst(MoveDatabaseCommand.NAME);
-        } else if (command.matches("admin databases?( .*)?|help admin databases?")) {
+        } else if (command.matches("admin databases?( -h| --help)?|help admin databases?")) {
             // The group has only this command.
             words = List.of(MoveDatabaseCommand.NAME, "--help");
         }

@@ -92,7 +92,8 @@ final class DatabaseCopy implements AutoCloseable {
                 target.isTrue("""
                         to_regnamespace('anvil_move') is not null
                             or not exists (select from pg_class where relnamespace = 'public'::regnamespace)"""),
-                name + " is not empty: drop it if it is not needed, or choose other names with --name-prefix");
+                name
+                        + " is not empty: drop it if it is the rest of a failed move, or choose other names with --name-prefix");
         require(target.text("show server_encoding").equals("UTF8"), name + " must have the encoding UTF8");
         require(
                 target.isTrue("current_schema() = 'public' and has_schema_privilege('public', 'create')"),

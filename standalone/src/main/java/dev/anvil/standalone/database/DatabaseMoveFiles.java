@@ -2,11 +2,13 @@ package dev.anvil.standalone.database;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.client.ClientFailure;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -50,7 +52,11 @@ record DatabaseMoveFiles(DataFolder folder) {
     }
 
     void commit() throws IOException {
-        Files.move(prepared(), folder.databases(), StandardCopyOption.ATOMIC_MOVE);
+        try {
+            Files.move(prepared(), folder.databases(), StandardCopyOption.ATOMIC_MOVE);
+        } catch (NoSuchFileException e) {
+            throw new ClientFailure("the move was cancelled, because its pause took too long", e);
+        }
     }
 
     /** Returns false if no move is prepared, for example because it was just committed. */

@@ -52,6 +52,9 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
     /** The last time at which no move was in its pause. A pause that the start finds has lasted too long. */
     private volatile long unpausedNanos = System.nanoTime() - MAX_PAUSE.toNanos();
 
+    /** Whether a move was cancelled, and undoing it has failed so far. */
+    private volatile boolean cancelled;
+
     private InstanceDatabases(DataFolder folder, Runnable afterMove) {
         this.folder = folder;
         this.move = new DatabaseMoveFiles(folder);
@@ -135,12 +138,14 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
                 DatabaseMove.undo(server.urls());
                 move.markEnded();
                 LOG.warn("A move of the databases did not finish; the included PostgreSQL stays in use");
-            } else if (isPausedTooLong() && move.cancel()) {
+            } else if (cancelled || (isPausedTooLong() && move.cancel())) {
+                cancelled = true;
                 LOG.warn(
                         "A move of the databases was cancelled, because its pause exceeded {} s",
                         MAX_PAUSE.toSeconds());
                 DatabaseMove.undo(server.urls());
             }
+            cancelled = false;
             return CHECK_INTERVAL_IN_MOVE;
         } catch (IOException | SQLException e) {
             throw new IllegalStateException("cannot end the move of the databases", e);

@@ -51,6 +51,13 @@ public final class Invitations {
     /** Creates an invitation that is valid only while the condition holds. */
     synchronized byte[] create(Instant now, Duration validity, String invitedBy, BooleanSupplier condition)
             throws IOException {
+        Files.createDirectories(folder);
+        // Otherwise a deleted account could keep all places occupied.
+        for (Path file : valid(now)) {
+            if (find(file.getFileName().toString(), now).isEmpty()) {
+                Files.deleteIfExists(file);
+            }
+        }
         byte[] code = store(now, validity, invitedBy, true);
         conditions.keySet().removeIf(id -> Files.notExists(file(id)));
         conditions.put(InvitationKey.of(code).id(), condition);
