@@ -211,6 +211,24 @@ begin
     end loop;
 end $$;
 
+-- Apart from packed_object, because PostgreSQL does not inline a function with a subquery.
+create or replace function packed_checksums(p_checksums jsonb) returns text language sql stable parallel safe as $$
+    select concat_ws(chr(1), string_agg(c ->> 'algorithm', ','), bool_or(c ? 'parts'))
+    from jsonb_array_elements(p_checksums) c
+$$;
+
+create or replace function packed_object(
+    p_key text, p_version uuid, p_size bigint, p_modified timestamptz, p_etag text, p_attributes jsonb,
+    p_checksums jsonb
+) returns bytea language sql stable parallel safe as $$
+    select uuid_send(p_version) || int8send(p_size) || timestamptz_send(p_modified) || textsend(concat_ws(
+        chr(1), p_etag, coalesce(p_attributes ->> 'storageClass', ''),
+        case when jsonb_array_length(p_checksums) > 1 then packed_checksums(p_checksums)
+            when p_checksums -> 0 ? 'parts' then (p_checksums -> 0 ->> 'algorithm') || chr(1) || 't'
+            else coalesce((p_checksums -> 0 ->> 'algorithm') || chr(1), chr(1)) end,
+        p_key)) || '\x00'::bytea
+$$;
+
 -- A page of list_objects as one value, which is several times cheaper to send and to read than rows. It has at least
 -- p_limit entries, unless the listing ends. PackedListingParser reads it. Null for a bucket with layers, and if the
 -- page has very many delete markers or begins mostly with common prefixes, for which list_objects is faster.
@@ -221,76 +239,73 @@ returns bytea language plpgsql stable
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set enable_sort = off
 set jit = off as $$
 declare
-    max_markers constant integer := 2000;
-    max_leading_prefixes constant integer := 8;
+    max_markers constant integer := 500;
+    max_leading_prefixes constant integer := 4;
     prefix_head constant bytea := uuid_send('00000000-0000-0000-0000-000000000000') || int8send(-1::bigint);
     start text collate "C" := page_start(p_prefix, p_delimiter, p_after);
     beyond text collate "C" := after_prefix(p_prefix);
-    skipped integer := length(p_prefix);
-    width integer := length(p_delimiter);
+    rest integer := length(p_prefix) + 1;
     parts bytea[] := '{}';
     entries integer := 0;
     prefixes integer := 0;
     markers integer := 0;
     wanted integer;
-    -- The first key of a step that has a common prefix, and the position of its delimiter after the prefix.
-    nested text collate "C";
-    delimiter_at integer;
-    nested_is_first boolean := false;
     common text;
-    step record;
+    -- The results of a step. If its last key has a common prefix, that key is not packed.
+    step_keys integer;
+    step_markers integer;
+    last_key text collate "C";
+    last_is_nested boolean := false;
+    packed bytea;
 begin
     if not exists (select from bucket where bucket_id = p_bucket and not (layered or closed)) then
         return null;
     end if;
     while entries < p_limit loop
         wanted := p_limit - entries + least(markers, 100);
-        if width > 0 then
-            select key, at, number = 1 into nested, delimiter_at, nested_is_first
-            from (
-                select key, delete_marker, strpos(substr(key, skipped + 1), p_delimiter) as at,
-                    row_number() over (order by key rows unbounded preceding) as number
-                from object_version
-                where bucket_id = p_bucket and latest and key >= start and key < beyond order by key limit wanted) as k
-            where at > 0 and not delete_marker limit 1;
-        end if;
-        if nested_is_first is not true then
-            select count(*) as keys, count(*) filter (where delete_marker) as markers, max(key) as last, string_agg(
-                uuid_send(version_id) || int8send(size) || timestamptz_send(modified) || textsend(concat_ws(
-                    chr(1), etag, coalesce(attributes ->> 'storageClass', ''),
-                    case when jsonb_array_length(checksums) > 1
-                        then (select concat_ws(chr(1), string_agg(c ->> 'algorithm', ','), bool_or(c ? 'parts'))
-                            from jsonb_array_elements(checksums) c)
-                        when checksums -> 0 ? 'parts' then (checksums -> 0 ->> 'algorithm') || chr(1) || 't'
-                        else coalesce((checksums -> 0 ->> 'algorithm') || chr(1), chr(1)) end,
-                    key)) || '\x00'::bytea,
-                ''::bytea) filter (where not delete_marker) as packed
-            into step
+        if p_delimiter = '' then
+            select count(*), count(*) filter (where delete_marker), max(key),
+                string_agg(packed_object(key, version_id, size, modified, etag, attributes, checksums), ''::bytea)
+                    filter (where not delete_marker)
+            into step_keys, step_markers, last_key, packed
             from (
                 select * from object_version
-                where bucket_id = p_bucket and latest and key >= start and key < coalesce(nested, beyond)
+                where bucket_id = p_bucket and latest and key >= start and key < beyond
                 order by key limit wanted) as page;
-            if entries = 0 and nested is null and step.markers = 0 then
-                return coalesce(step.packed, ''::bytea);
-            end if;
-            parts := parts || step.packed;
-            entries := entries + step.keys - step.markers;
-            markers := markers + step.markers;
-            if markers > max_markers then
-                return null;
-            end if;
-            exit when nested is null and step.keys < wanted;
-            start := step.last || chr(1);
+        else
+            -- The counts only grow, so PostgreSQL ends the scan at the first row that exceeds one ("run condition").
+            select count(*), count(*) filter (where delete_marker), max(key), coalesce(bool_or(nested), false),
+                string_agg(packed_object(key, version_id, size, modified, etag, attributes, checksums), ''::bytea)
+                    filter (where not (delete_marker or nested))
+            into step_keys, step_markers, last_key, last_is_nested, packed
+            from (
+                select *, count(nullif(nested, false)) over earlier as nested_before,
+                    count(nullif(delete_marker, false)) over earlier as markers_before
+                from (
+                    select key, version_id, size, modified, etag, attributes, checksums, delete_marker,
+                        not delete_marker and strpos(substr(key, rest), p_delimiter) > 0 as nested
+                    from object_version
+                    where bucket_id = p_bucket and latest and key >= start and key < beyond
+                    order by key limit wanted) as keys
+                window earlier as (order by key rows between unbounded preceding and 1 preceding)) as page
+            where nested_before < 1 and markers_before < max_markers;
         end if;
-        if nested is not null then
-            common := left(nested, skipped + delimiter_at - 1 + width);
+        if entries = 0 and step_markers = 0 and not last_is_nested then
+            return coalesce(packed, ''::bytea);
+        end if;
+        parts := parts || packed;
+        entries := entries + step_keys - step_markers;
+        markers := markers + step_markers;
+        prefixes := prefixes + last_is_nested::integer;
+        if markers >= max_markers or prefixes > max_leading_prefixes + entries / 3 then
+            return null;
+        elsif last_is_nested then
+            common := common_prefix(last_key, p_prefix, p_delimiter);
             parts := parts || (prefix_head || textsend(common) || '\x00'::bytea);
-            entries := entries + 1;
-            prefixes := prefixes + 1;
-            if prefixes > max_leading_prefixes + entries / 3 then
-                return null;
-            end if;
             start := after_prefix(common);
+        else
+            exit when step_keys < wanted;
+            start := last_key || chr(1);
         end if;
     end loop;
     return (select coalesce(string_agg(part, ''::bytea), ''::bytea) from unnest(parts) as part);

@@ -34,7 +34,7 @@ class MinioServerIT {
             assertThat(up.env("AWS_ACCESS_KEY_ID")).isEqualTo("minioadmin");
             assertThat(up.env("AWS_SECRET_ACCESS_KEY")).isEqualTo("minio-secret");
             // The output of a container is kept in logs.
-            assertThat(up.output()).contains("minioadmin").doesNotContain("minio-secret");
+            assertThat(up.outputWith("minioadmin")).doesNotContain("minio-secret");
             assertThat(s3.listBuckets().buckets()).extracting("name").containsExactly("photos", "website");
             for (String bucket : new String[] {"photos", "website"}) {
                 s3.putObject(request -> request.bucket(bucket).key("index.html"), RequestBody.fromString("Hello"));

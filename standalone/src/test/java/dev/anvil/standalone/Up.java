@@ -127,6 +127,17 @@ final class Up implements AutoCloseable {
         return Files.readString(output);
     }
 
+    /** Waits for a text. The message with the addresses follows the file that signals readiness. */
+    String outputWith(String text) throws IOException, InterruptedException {
+        long end = System.nanoTime() + LIMIT.toNanos();
+        while (!output().contains(text)) {
+            if (process.waitFor(50, TimeUnit.MILLISECONDS) || System.nanoTime() > end) {
+                throw new AssertionError("no '" + text + "' in:\n" + output());
+            }
+        }
+        return output();
+    }
+
     DataFolder folder() {
         return folder;
     }

@@ -1,7 +1,6 @@
 package dev.anvil.cli.instance;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -54,7 +53,7 @@ public record EnvFile(Map<String, String> values) {
         return text.toString();
     }
 
-    /** Writes the file atomically and durably, readable by its owner only. */
+    /** Writes the file atomically, readable by its owner only. */
     public void write(Path file) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         Path temporary = Files.createTempFile(
@@ -65,9 +64,6 @@ public record EnvFile(Map<String, String> values) {
         try {
             Files.writeString(temporary, render(), StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            try (FileChannel entries = FileChannel.open(folder)) {
-                entries.force(true);
-            }
         } finally {
             Files.deleteIfExists(temporary);
         }

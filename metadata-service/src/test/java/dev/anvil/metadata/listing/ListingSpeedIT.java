@@ -19,7 +19,7 @@ class ListingSpeedIT {
     private static final int FOLDERS = Integer.getInteger("anvil.listing.folders", KEYS / 2);
     private static final int AT_ONCE = 100_000;
     private static final int PAGE = 1_000;
-    private static final int WARM_UP = 300;
+    private static final int WARM_UP = 100;
     private static final int ROUNDS = 101;
     private static final int VERSIONS = 5_000;
 
