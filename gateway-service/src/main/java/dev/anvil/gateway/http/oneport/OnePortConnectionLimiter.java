@@ -1,5 +1,6 @@
 package dev.anvil.gateway.http.oneport;
 
+import dev.anvil.runtime.port.AcceptBackpressureHandler;
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
@@ -74,6 +75,7 @@ final class OnePortConnectionLimiter {
     }
 
     synchronized Connection add(Channel channel) {
+        AcceptBackpressureHandler.addToServerOf(channel);
         Connection added = new Connection(channel);
         if (connections.size() >= limit && !displaceIdle() && connections.size() >= BUSY_FACTOR * limit) {
             UnverifiedConnectionLimiter.closeAtOnce(channel);

@@ -28,6 +28,7 @@ public class ConnectionActivityValve extends ValveBase {
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
         ClientConnectionActivity connection = ConnectionEvictingHttp11Protocol.connection(request.getCoyoteRequest());
+        ConnectionEvictingHttp11Protocol.limitPipelining(request.getCoyoteRequest());
         connection.setState(ClientConnectionActivity.State.PROCESSING);
         request.setAttribute(CONNECTION_ATTRIBUTE, connection);
         try {

@@ -1,6 +1,7 @@
 package dev.anvil.runtime.http;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,10 +30,18 @@ public class ConnectionEvictingHttp11Protocol extends Http11NioProtocol {
      */
     static final int MAX_REQUESTS_IN_A_ROW = 16;
 
+    /**
+     * The same limit for requests that were certainly sent ahead. The other one is higher, because a fast client
+     * without pipelining can also have its next request ready.
+     */
+    static final int MAX_PIPELINED_REQUESTS = 3;
+
     private static final long FULL_CHECK_MILLIS = 5;
 
     /** The index of the note with the {@link ClientConnectionActivity}. Tomcat uses the first indexes itself. */
     private static final int CONNECTION_NOTE = 20;
+
+    private static final int PROCESSOR_NOTE = 21;
 
     private final HttpConnectionLimiter connectionLimiter;
     private @Nullable ScheduledFuture<?> timeoutCheck;
@@ -71,6 +80,11 @@ public class ConnectionEvictingHttp11Protocol extends Http11NioProtocol {
         return (ClientConnectionActivity) request.getNote(CONNECTION_NOTE);
     }
 
+    /** Called when the head of a request has been read. */
+    static void limitPipelining(Request request) {
+        ((FairProcessor) request.getNote(PROCESSOR_NOTE)).limitPipelining();
+    }
+
     @Override
     public void start() throws Exception {
         setMaxKeepAliveRequests(MAX_REQUESTS_IN_A_ROW);
@@ -104,8 +118,21 @@ public class ConnectionEvictingHttp11Protocol extends Http11NioProtocol {
 
     /** Records what each connection does. */
     protected class FairProcessor extends Http11Processor {
+        private int pipelinedRequests;
+
         protected FairProcessor() {
             super(ConnectionEvictingHttp11Protocol.this, ConnectionEvictingHttp11Protocol.this.getAdapter());
+            request.setNote(PROCESSOR_NOTE, this);
+        }
+
+        /** The end of a chunked body is not known yet, so all data after such a head counts as a further request. */
+        private void limitPipelining() {
+            ByteBuffer unread = getLeftoverInput();
+            if (unread != null
+                    && unread.remaining() > request.getContentLengthLong()
+                    && ++pipelinedRequests == MAX_PIPELINED_REQUESTS - 1) {
+                socketWrapper.setKeepAliveLeft(1);
+            }
         }
 
         @Override
@@ -115,6 +142,7 @@ public class ConnectionEvictingHttp11Protocol extends Http11NioProtocol {
             request.setNote(CONNECTION_NOTE, connection);
             connection.setSocketWrapper((NioEndpoint.NioSocketWrapper) socket);
             socket.setKeepAliveLeft(MAX_REQUESTS_IN_A_ROW);
+            pipelinedRequests = 0;
             connection.setState(ClientConnectionActivity.State.READING_HEAD);
             SocketState socketState = super.service(socket);
             if (socketState == SocketState.OPEN) {

@@ -32,6 +32,7 @@ public final class UnverifiedConnectionLimiter {
     }
 
     public void add(Channel connection) {
+        AcceptBackpressureHandler.addToServerOf(connection);
         connections.add(connection, connection.remoteAddress()).ifPresent(UnverifiedConnectionLimiter::closeAtOnce);
         connection.closeFuture().addListener(_ -> remove(connection));
     }

@@ -143,7 +143,7 @@ class ConnectionEvictingHttp11ProtocolTest {
         List<String> lines = reader(socket).lines().toList();
         assertThat(lines)
                 .filteredOn(line -> line.startsWith("HTTP/1.1 200"))
-                .hasSize(ConnectionEvictingHttp11Protocol.MAX_REQUESTS_IN_A_ROW);
+                .hasSize(ConnectionEvictingHttp11Protocol.MAX_PIPELINED_REQUESTS);
         assertThat(lines).containsOnlyOnce("Connection: close");
     }
 
