@@ -310,6 +310,10 @@ public final class CompareStoresCommand implements Callable<Integer> {
             WorkloadRunner runner = new WorkloadRunner(session, load, null);
             runner.prepare(selected);
             for (Workload workload : selected) {
+                if (workload.needsObjects()) {
+                    // Otherwise a store with slow puts would have fewer objects, and its listings shorter pages.
+                    runner.putMissingObjects();
+                }
                 WorkloadResult result = runner.run(workload);
                 if (result.failures() > 0) {
                     printProgress(store + " failed: " + result.line());

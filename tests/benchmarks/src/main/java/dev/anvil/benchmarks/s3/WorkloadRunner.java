@@ -56,9 +56,14 @@ final class WorkloadRunner {
         session.createBucket();
         if (!workloads.isEmpty() && workloads.getFirst().needsObjects()) {
             printProgress("putting " + load.keys() + " objects first");
-            forEachKey(this::put);
-            nextPut.set(load.keys());
+            putMissingObjects();
         }
+    }
+
+    /** Puts the keys that earlier workloads have not reached in their time. */
+    void putMissingObjects() throws IOException, InterruptedException {
+        int existing = nextPut.getAndAccumulate(load.keys(), Math::max);
+        forEachKey((key, random) -> key < existing ? 0 : put(key, random));
     }
 
     /** Replaces {@link #prepare}: all keys exist. Puts add further ones, and deletions remove only those. */

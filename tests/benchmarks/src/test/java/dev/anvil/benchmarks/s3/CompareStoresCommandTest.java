@@ -11,8 +11,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +28,9 @@ class CompareStoresCommandTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Set<String> keys = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> keysAtListings = ConcurrentHashMap.newKeySet();
+    private volatile Duration putDuration = Duration.ZERO;
     private HttpServer store;
 
     @TempDir
@@ -33,7 +40,7 @@ class CompareStoresCommandTest {
     void startStore() throws IOException {
         store = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         store.setExecutor(threads);
-        store.createContext("/", CompareStoresCommandTest::accept);
+        store.createContext("/", this::accept);
         store.start();
     }
 
@@ -43,8 +50,15 @@ class CompareStoresCommandTest {
         threads.close();
     }
 
-    private static void accept(HttpExchange exchange) throws IOException {
+    private void accept(HttpExchange exchange) throws IOException {
         try (exchange) {
+            String method = exchange.getRequestMethod();
+            if (method.equals("PUT") && exchange.getRequestURI().getPath().contains("/object-")) {
+                LockSupport.parkNanos(putDuration.toNanos());
+                keys.add(exchange.getRequestURI().getPath());
+            } else if (method.equals("GET")) {
+                keysAtListings.add(keys.size());
+            }
             exchange.getRequestBody().readAllBytes();
             exchange.sendResponseHeaders(200, -1);
         }
@@ -88,6 +102,25 @@ class CompareStoresCommandTest {
                         assertThat(lines.get(1)).matches("head 4KiB, 32 clients +[0-9.]+ +[0-9.]+ \\( *[0-9.]+\\)"));
         assertThat(err.toString()).contains("warming up: another, pass 1").doesNotContain("pass 2");
         assertThat(folder).isDirectoryNotContaining("glob:**/anvil-bench-*");
+    }
+
+    @Tag("slow")
+    @Test
+    void aStoreWithSlowPutsListsAsManyKeysAsOthers() throws IOException {
+        // With 32 clients, at most 1,600 puts fit into the second.
+        putDuration = Duration.ofMillis(20);
+        int exitCode = new CommandLine(new CompareStoresCommand("", "anvil"))
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(
+                        "--data=" + instance("ours"),
+                        "--workload=put,list",
+                        "--rounds=1",
+                        "--warm-up=1",
+                        "--duration=1s");
+
+        assertThat(exitCode).as(err.toString()).isZero();
+        assertThat(keysAtListings).containsExactly(2_000);
     }
 
     @Test
