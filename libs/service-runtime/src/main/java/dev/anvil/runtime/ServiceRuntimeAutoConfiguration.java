@@ -24,7 +24,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -104,7 +103,8 @@ public class ServiceRuntimeAutoConfiguration {
                 local.add(
                         new HostPort(host, event.getPort()),
                         name,
-                        callsOnCallingThread ? event.getServer().getImmutableServices() : List.of());
+                        event.getServer().getImmutableServices(),
+                        callsOnCallingThread);
             }
         };
     }

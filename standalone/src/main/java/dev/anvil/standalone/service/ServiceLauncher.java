@@ -38,6 +38,7 @@ import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
 import dev.anvil.storage.StorageNodeApplication;
 import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
@@ -281,18 +282,26 @@ public final class ServiceLauncher implements AutoCloseable {
             return;
         }
         if (name.equals(STORAGE)) {
-            // The drives are announced with this address. Services of this process call them without a socket.
-            local.add(
-                    address,
-                    context.getEnvironment().getRequiredProperty("spring.grpc.server.inprocess.name"),
-                    List.of());
+            // The drives may be announced before the server has started.
+            registerLocalDrives(context, address, List.of());
         }
         context.addApplicationListener(new ApplicationListener<GrpcServerStartedEvent>() {
             @Override
             public void onApplicationEvent(GrpcServerStartedEvent event) {
-                nodeServer.add(event.getServer().getImmutableServices());
+                List<ServerServiceDefinition> services = event.getServer().getImmutableServices();
+                nodeServer.add(services);
+                if (name.equals(STORAGE)) {
+                    registerLocalDrives(context, address, services);
+                }
             }
         });
+    }
+
+    /** The drives are announced with this address. Services of this process call them without a socket. */
+    private void registerLocalDrives(
+            GenericApplicationContext context, HostPort address, List<ServerServiceDefinition> services) {
+        String server = context.getEnvironment().getRequiredProperty("spring.grpc.server.inprocess.name");
+        local.add(address, server, services, false);
     }
 
     private JoinGrpcService joinService() {

@@ -4,7 +4,9 @@ import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.storage.engine.segment.ReadBufferAllocator;
 import java.lang.ref.Cleaner;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
@@ -32,7 +34,8 @@ final class ReadBufferPool {
     private static Queue<ByteBuffer>[] queues() {
         Queue[] queues = new Queue[LARGEST_EXPONENT - SMALLEST_EXPONENT + 1];
         for (int i = 0; i < queues.length; i++) {
-            queues[i] = new ConcurrentLinkedQueue<>();
+            // The buffer that was returned last is the most likely to be in the processor's cache.
+            queues[i] = Collections.asLifoQueue(new ConcurrentLinkedDeque<>());
         }
         return queues;
     }

@@ -82,7 +82,8 @@ final class DriveConnection {
             if (current == null || current.isClosed()) {
                 circuitBreaker.requirePermission();
                 resetBackoff();
-                current = new DriveWriteStream(drive, catalogue.get(), circuitBreaker);
+                current =
+                        new DriveWriteStream(drive, catalogue.get(), circuitBreaker, methods.local(), System::nanoTime);
                 start(current);
                 stream = current;
             }

@@ -6,15 +6,17 @@ import dev.anvil.storage.v1.ShardServiceGrpc;
 import dev.anvil.storage.v1.WriteAnswer;
 import io.grpc.MethodDescriptor;
 
-/** The gRPC methods of the contract, with marshallers that do not copy data into protobuf objects. */
+/**
+ * The gRPC methods of the contract, with marshallers that do not copy data into protobuf objects.
+ *
+ * @param local whether messages are passed within this process without serialization: then units for the drive must be
+ * copied, and units from the drive are used in place
+ */
 record DriveMethodDescriptors(
         MethodDescriptor<OutgoingShardWriteFrame, WriteAnswer> writeShards,
-        MethodDescriptor<ReadShardRequest, IncomingShardUnit> readShard) {
+        MethodDescriptor<ReadShardRequest, IncomingShardUnit> readShard,
+        boolean local) {
 
-    /**
-     * @param local whether messages are passed within this process without serialization: then units for the drive must
-     * be copied, and units from the drive are used in place
-     */
     static DriveMethodDescriptors of(BufferPool buffers, boolean local) {
         var write = ShardServiceGrpc.getWriteShardsMethod();
         var read = ShardServiceGrpc.getReadShardMethod();
@@ -22,6 +24,7 @@ record DriveMethodDescriptors(
                 write.toBuilder(new OutgoingShardWriteFrameMarshaller(local), write.getResponseMarshaller())
                         .build(),
                 read.toBuilder(read.getRequestMarshaller(), new IncomingShardUnitMarshaller(buffers, local))
-                        .build());
+                        .build(),
+                local);
     }
 }

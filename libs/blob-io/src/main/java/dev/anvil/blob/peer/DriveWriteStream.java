@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A frame is passed to gRPC only when the call is ready. This limits the data that is queued for the socket. In
  * addition, a ready call copies the message before {@code sendMessage} returns, so callers can reuse the array of a
- * unit. (Without a socket the marshaller copies it, see {@link DriveMethodDescriptors}.)
+ * unit.
+ *
+ * <p>Without a socket the marshaller copies the unit, see {@link DriveMethodDescriptors}. Such a call is ready only
+ * while the drive is idle, so each small write would wait for the previous one. Therefore a few frames are queued.
  */
 final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     /** The data that may be queued for the socket: enough to keep it busy while the next unit is prepared. */
@@ -40,11 +44,21 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
      */
     private static final int RESPONSE_BATCH = 1 << 20;
 
+    /** Further frames are queued for a local drive until the queue has this many bytes or this many frames. */
+    private static final int LOCAL_QUEUE_BYTES = 64 << 10;
+
+    private static final int LOCAL_QUEUE_FRAMES = 16;
+
+    /** A local drive that is busy for longer may hang. Writers then wait, and choose another one after a timeout. */
+    private static final long LOCAL_QUEUE_NANOS = Duration.ofMillis(100).toNanos();
+
     static final CallOptions OPTIONS = CallOptions.DEFAULT.withOnReadyThreshold(BUFFERED_BYTES);
 
     private final DriveId drive;
     private final Optional<CatalogueIdAndEpoch> catalogue;
     private final DriveCircuitBreaker circuitBreaker;
+    private final boolean local;
+    private final LongSupplier nanoClock;
     private final Map<UUID, CompletableFuture<Void>> pending = new ConcurrentHashMap<>();
 
     /** Held while a frame is sent, because a gRPC call accepts one message at a time. */
@@ -60,6 +74,11 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     private boolean reached;
     private int responsesInBatch;
 
+    /** What may be queued before the call is ready again, and when it was last ready. Guarded by the state lock. */
+    private int freeQueueBytes;
+
+    private long lastReadyNanos;
+
     /**
      * Set by a thread whose timeout expired while another one may be sending. gRPC would treat closing the call at that
      * moment as an error.
@@ -68,7 +87,14 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
 
     private volatile @Nullable ShardException closeReason;
 
-    DriveWriteStream(DriveId drive, Optional<CatalogueIdAndEpoch> catalogue, DriveCircuitBreaker circuitBreaker) {
+    DriveWriteStream(
+            DriveId drive,
+            Optional<CatalogueIdAndEpoch> catalogue,
+            DriveCircuitBreaker circuitBreaker,
+            boolean local,
+            LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+        this.local = local;
         this.drive = drive;
         this.catalogue = catalogue;
         this.circuitBreaker = circuitBreaker;
@@ -104,7 +130,12 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         pending.remove(shard.value());
     }
 
+    /** Waits until a frame can be sent. */
     void awaitReady(Duration timeout) {
+        reserve(0, timeout);
+    }
+
+    private void reserve(int bytes, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         stateLock.lock();
         try {
@@ -113,7 +144,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
                 if (failure != null) {
                     throw new ShardException(failure.failure(), String.valueOf(failure.getMessage()), failure);
                 }
-                if (call().isReady()) {
+                if (tryReserve(bytes)) {
                     return;
                 }
                 long left = deadline - System.nanoTime();
@@ -130,6 +161,17 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         }
     }
 
+    private boolean tryReserve(int bytes) {
+        if (call().isReady()) {
+            freeQueueBytes = local ? LOCAL_QUEUE_BYTES : 0;
+            lastReadyNanos = nanoClock.getAsLong();
+        } else if (freeQueueBytes <= 0 || nanoClock.getAsLong() - lastReadyNanos > LOCAL_QUEUE_NANOS) {
+            return false;
+        }
+        freeQueueBytes -= bytes;
+        return true;
+    }
+
     /** Sends a frame when the drive can accept it. */
     void send(OutgoingShardWriteFrame frame, Duration timeout) {
         boolean locked = false;
@@ -141,7 +183,8 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
                         ShardFailure.DRIVE_BUSY,
                         "drive " + drive + " did not accept this shard within " + timeout.toMillis() + " ms");
             }
-            awaitReady(timeout);
+            int bytes = frame.unit() == null ? 0 : frame.unit().length();
+            reserve(Math.max(bytes, LOCAL_QUEUE_BYTES / LOCAL_QUEUE_FRAMES), timeout);
             send(firstFrame ? frame.with(new OutgoingShardWriteFrame.Opening(drive.toString(), catalogue)) : frame);
             firstFrame = false;
         } catch (InterruptedException e) {

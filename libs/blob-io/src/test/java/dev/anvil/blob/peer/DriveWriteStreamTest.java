@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.anvil.blob.ShardException;
+import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.ShardId;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.v1.WriteAnswer;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +23,8 @@ import org.junit.jupiter.api.Test;
 final class DriveWriteStreamTest {
     private final DriveId drive = DriveId.create();
     private final DriveCircuitBreaker circuitBreaker = new DriveCircuitBreaker(drive, new HostPort("127.0.0.1", 1));
+    private final FakeCall call = new FakeCall();
+    private final AtomicLong nanos = new AtomicLong();
 
     @Test
     void brokenConnectionDoesNotOpenTheCircuitBreaker() {
@@ -63,36 +69,111 @@ final class DriveWriteStreamTest {
 
     @Test
     void responsesAreRequestedForAsLongAsTheStreamLives() {
-        AtomicLong requested = new AtomicLong();
         DriveWriteStream stream = stream();
-        stream.start(new ClientCall<>() {
-            @Override
-            public void start(Listener<WriteAnswer> listener, Metadata headers) {}
-
-            @Override
-            public void request(int messages) {
-                requested.addAndGet(messages);
-            }
-
-            @Override
-            public void cancel(@Nullable String message, @Nullable Throwable cause) {}
-
-            @Override
-            public void halfClose() {}
-
-            @Override
-            public void sendMessage(OutgoingShardWriteFrame frame) {}
-        });
+        stream.start(call);
         for (int delivered = 1; delivered <= 3 << 20; delivered++) {
             stream.onMessage(WriteAnswer.getDefaultInstance());
-            if (requested.get() <= delivered) {
+            if (call.requested <= delivered) {
                 fail("no response is requested after " + delivered);
             }
         }
-        assertThat(requested.get()).as("requested in batches").isEqualTo(5 << 20);
+        assertThat(call.requested).as("requested in batches").isEqualTo(5 << 20);
+    }
+
+    @Test
+    void aFewSmallFramesAreQueuedForABusyLocalDrive() {
+        assertThat(framesSentToABusyDrive(stream(true), 10)).isEqualTo(16);
+    }
+
+    @Test
+    void noFrameIsQueuedBehindALargeOne() {
+        assertThat(framesSentToABusyDrive(stream(true), 256 << 10)).isEqualTo(1);
+    }
+
+    @Test
+    void noFrameIsQueuedForARemoteDriveBecauseItsArrayIsNotCopied() {
+        assertThat(framesSentToABusyDrive(stream(false), 10)).isEqualTo(1);
+    }
+
+    @Test
+    void nothingIsQueuedForALocalDriveThatHangs() {
+        DriveWriteStream stream = stream(true);
+        stream.start(call);
+        stream.send(frame(10), Duration.ZERO);
+
+        nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+
+        assertThatThrownBy(() -> stream.awaitReady(Duration.ZERO)).isInstanceOf(ShardException.class);
+        assertThat(circuitBreaker.isLikelyReachable()).isFalse();
+    }
+
+    @Test
+    void theQueueIsFreeAgainWhenTheDriveHasCaughtUp() {
+        DriveWriteStream stream = stream(true);
+        stream.start(call);
+        for (int i = 0; i < 100; i++) {
+            call.ready = i % 16 == 0;
+            stream.send(frame(10), Duration.ZERO);
+        }
+        assertThat(call.sent).isEqualTo(100);
+    }
+
+    private int framesSentToABusyDrive(DriveWriteStream stream, int bytes) {
+        stream.start(call);
+        assertThatThrownBy(() -> {
+                    for (int i = 0; i < 100; i++) {
+                        stream.send(frame(bytes), Duration.ZERO);
+                    }
+                })
+                .hasMessageContaining("accepted no data");
+        return call.sent;
+    }
+
+    private static OutgoingShardWriteFrame frame(int bytes) {
+        return new OutgoingShardWriteFrame(
+                null,
+                ShardId.of(BlobId.create(Instant.now()), 0),
+                new OutgoingShardWriteFrame.OutgoingUnit(0, 0, new byte[bytes], 0, bytes),
+                new OutgoingShardWriteFrame.End.Seal(1, bytes));
     }
 
     private DriveWriteStream stream() {
-        return new DriveWriteStream(drive, Optional.empty(), circuitBreaker);
+        return stream(false);
+    }
+
+    private DriveWriteStream stream(boolean local) {
+        return new DriveWriteStream(drive, Optional.empty(), circuitBreaker, local, nanos::get);
+    }
+
+    /** Is busy after each frame, as a call in the same process. */
+    private static final class FakeCall extends ClientCall<OutgoingShardWriteFrame, WriteAnswer> {
+        private boolean ready = true;
+        private long requested;
+        private int sent;
+
+        @Override
+        public void start(Listener<WriteAnswer> listener, Metadata headers) {}
+
+        @Override
+        public void request(int messages) {
+            requested += messages;
+        }
+
+        @Override
+        public void cancel(@Nullable String message, @Nullable Throwable cause) {}
+
+        @Override
+        public void halfClose() {}
+
+        @Override
+        public boolean isReady() {
+            return ready;
+        }
+
+        @Override
+        public void sendMessage(OutgoingShardWriteFrame frame) {
+            sent++;
+            ready = false;
+        }
     }
 }

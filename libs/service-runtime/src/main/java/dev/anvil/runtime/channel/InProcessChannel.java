@@ -15,15 +15,16 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A channel to a server in this process. A unary call of a method that permits it is executed on the calling thread,
- * and passes the messages themselves. All others use gRPC's in-process transport, which has flow control.
+ * A channel to a server in this process. Calls of the methods that permit it need no transport: a unary call is
+ * executed on the calling thread ({@link InProcessCall}), and a stream of responses on a thread of its own
+ * ({@link InProcessStreamingCall}). All others use gRPC's in-process transport.
  */
 final class InProcessChannel extends ManagedChannel {
     private final ManagedChannel transport;
     private final Map<String, ServerMethodDefinition<?, ?>> methods;
     private final Channel directChannel;
 
-    /** @param methods the methods that may run on the calling thread, by their full names */
+    /** @param methods the methods that are called without the transport, by their full names */
     InProcessChannel(
             ManagedChannel transport,
             Map<String, ServerMethodDefinition<?, ?>> methods,
@@ -39,7 +40,9 @@ final class InProcessChannel extends ManagedChannel {
         public <ReqT, RespT> ClientCall<ReqT, RespT> newCall(
                 MethodDescriptor<ReqT, RespT> method, CallOptions options) {
             ServerMethodDefinition<?, ?> definition = Objects.requireNonNull(methods.get(method.getFullMethodName()));
-            return new InProcessCall<>((ServerMethodDefinition<ReqT, RespT>) definition, options);
+            return method.getType() == MethodType.UNARY
+                    ? new InProcessCall<>((ServerMethodDefinition<ReqT, RespT>) definition, options)
+                    : new InProcessStreamingCall<>(method, (ServerMethodDefinition<ReqT, ?>) definition);
         }
 
         @Override
@@ -50,9 +53,9 @@ final class InProcessChannel extends ManagedChannel {
 
     @Override
     public <ReqT, RespT> ClientCall<ReqT, RespT> newCall(MethodDescriptor<ReqT, RespT> method, CallOptions options) {
-        boolean direct = method.getType() == MethodType.UNARY
-                && methods.containsKey(method.getFullMethodName())
-                && !transport.isShutdown();
+        boolean supported = method.getType() == MethodType.UNARY
+                || method.getType() == MethodType.SERVER_STREAMING && options.getDeadline() == null;
+        boolean direct = supported && methods.containsKey(method.getFullMethodName()) && !transport.isShutdown();
         return (direct ? directChannel : transport).newCall(method, options);
     }
 

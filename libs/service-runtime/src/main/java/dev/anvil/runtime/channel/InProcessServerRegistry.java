@@ -1,18 +1,19 @@
 package dev.anvil.runtime.channel;
 
 import dev.anvil.runtime.setting.HostPort;
+import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * The gRPC servers of this process by address. If several services run in one process, they call each other without a
@@ -23,25 +24,39 @@ public final class InProcessServerRegistry {
 
     /**
      * @param name the name of the in-process server with the same services
-     * @param methods the methods by their full names
+     * @param unaryMethods those that may run on the thread of the caller, by their full names
+     * @param streamingMethods those with a stream of responses, by their full names
      */
-    record Server(String host, String name, Map<String, ServerMethodDefinition<?, ?>> methods) {}
+    record Server(
+            String host,
+            String name,
+            Map<String, ServerMethodDefinition<?, ?>> unaryMethods,
+            Map<String, ServerMethodDefinition<?, ?>> streamingMethods) {}
 
     private final Map<Integer, Server> byPort = new ConcurrentHashMap<>();
 
     /**
      * @param address the address that the server is bound to
      * @param name the name of the in-process server with the same services
-     * @param services those whose unary methods may run on the thread of the caller
+     * @param onCallingThread whether the unary methods of the services may run on the thread of the caller
      */
-    public void add(HostPort address, String name, List<ServerServiceDefinition> services) {
-        Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
-        for (ServerServiceDefinition service : services) {
-            for (ServerMethodDefinition<?, ?> method : service.getMethods()) {
-                methods.put(method.getMethodDescriptor().getFullMethodName(), method);
-            }
-        }
-        byPort.put(address.port(), new Server(address.host(), name, Map.copyOf(methods)));
+    public void add(HostPort address, String name, List<ServerServiceDefinition> services, boolean onCallingThread) {
+        byPort.put(
+                address.port(),
+                new Server(
+                        address.host(),
+                        name,
+                        onCallingThread ? methods(services, MethodType.UNARY) : Map.of(),
+                        methods(services, MethodType.SERVER_STREAMING)));
+    }
+
+    private static Map<String, ServerMethodDefinition<?, ?>> methods(
+            List<ServerServiceDefinition> services, MethodType type) {
+        return services.stream()
+                .flatMap(service -> service.getMethods().stream())
+                .filter(method -> method.getMethodDescriptor().getType() == type)
+                .collect(Collectors.toUnmodifiableMap(
+                        method -> method.getMethodDescriptor().getFullMethodName(), method -> method));
     }
 
     Optional<Server> find(HostPort address) {

@@ -75,16 +75,19 @@ public final class ServiceChannelFactory {
                 addresses.size() == 1 ? local.find(addresses.getFirst()) : Optional.empty();
         return localServer
                 .<ManagedChannel>map(server -> new InProcessChannel(
-                        inProcess(server).executor(callbacks).build(), server.methods(), interceptors()))
+                        inProcess(server).executor(callbacks).build(), server.unaryMethods(), interceptors()))
                 .orElseGet(() -> ReconnectBackoffLimiter.watch(
                         overNetwork(addresses).executor(callbacks).build()));
     }
 
-    /** Opens a channel for streams that transfer data. Callbacks run on the event loop and must not block. */
+    /**
+     * Opens a channel for streams that transfer data. Callbacks run on the event loop and must not block. Methods with
+     * a stream of responses must meet the conditions of {@link InProcessStreamingCall}.
+     */
     public ManagedChannel openForData(HostPort address) {
         return local.find(address)
-                .<ManagedChannel>map(
-                        server -> inProcess(server).directExecutor().build())
+                .<ManagedChannel>map(server -> new InProcessChannel(
+                        inProcess(server).directExecutor().build(), server.streamingMethods(), interceptors()))
                 .orElseGet(() -> ReconnectBackoffLimiter.watch(overNetwork(List.of(address))
                         .flowControlWindow(DATA_FLOW_WINDOW_BYTES)
                         .directExecutor()

@@ -11,7 +11,7 @@ class InProcessServerRegistryTest {
 
     @Test
     void findsAServerByItsAddress() {
-        servers.add(new HostPort("127.0.0.1", 5001), "one", List.of());
+        servers.add(new HostPort("127.0.0.1", 5001), "one", List.of(), false);
         assertThat(servers.find(new HostPort("127.0.0.1", 5001)).map(InProcessServerRegistry.Server::name))
                 .contains("one");
         assertThat(servers.find(new HostPort("127.0.0.1", 5002))).isEmpty();
@@ -22,7 +22,7 @@ class InProcessServerRegistryTest {
 
     @Test
     void findsAWildcardServerAtEveryLocalAddress() {
-        servers.add(new HostPort("0.0.0.0", 5001), "one", List.of());
+        servers.add(new HostPort("0.0.0.0", 5001), "one", List.of(), false);
         assertThat(servers.find(new HostPort("127.0.0.1", 5001)).map(InProcessServerRegistry.Server::name))
                 .contains("one");
         assertThat(servers.find(new HostPort("127.0.0.9", 5001)).map(InProcessServerRegistry.Server::name))

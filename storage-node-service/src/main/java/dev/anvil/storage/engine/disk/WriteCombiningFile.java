@@ -2,6 +2,7 @@ package dev.anvil.storage.engine.disk;
 
 import dev.anvil.model.FailureMessage;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -237,10 +238,9 @@ final class WriteCombiningFile implements DriveFile {
         int lastBlock = end - end % direct.blockBytes();
         currentBuffer = staging.take(direct.blockBytes()).put(last.slice(lastBlock, end - lastBlock));
         start += lastBlock;
-        while (last.position() % direct.blockBytes() != 0) {
-            last.put((byte) 0);
-        }
-        return last.flip();
+        int padding = Math.floorMod(-end, direct.blockBytes());
+        MemorySegment.ofBuffer(last).asSlice(0, padding).fill((byte) 0);
+        return last.position(end + padding).flip();
     }
 
     private void release() {
