@@ -64,19 +64,8 @@ public record GatewayAccessLogEntry(
                 .addKeyValue("received", receivedBytes)
                 .addKeyValue("sent", sentBytes)
                 .addKeyValue("micros", micros)
-                .log(
-                        "{} {} {} {} {} {} {} {} {} {} {} us{}",
-                        id,
-                        client,
-                        caller,
-                        method,
-                        path,
-                        operation,
-                        status,
-                        code,
-                        receivedBytes,
-                        sentBytes,
-                        micros,
-                        why.isEmpty() ? "" : " (" + why + ")");
+                .log(id + " " + client + " " + caller + " " + method + " " + path + " " + operation + " " + status + " "
+                        + code + " " + receivedBytes + " " + sentBytes + " " + micros + " us"
+                        + (why.isEmpty() ? "" : " (" + why + ")"));
     }
 }

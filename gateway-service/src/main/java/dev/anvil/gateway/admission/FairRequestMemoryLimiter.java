@@ -262,7 +262,7 @@ public final class FairRequestMemoryLimiter {
     }
 
     private void admitWaiting() {
-        while (free > 0) {
+        while (free > 0 && !queued.isEmpty()) {
             Optional<Waiter> next = queued.stream()
                     .filter(this::mayEnter)
                     .min(Comparator.<Client>comparingInt(client -> client.held)

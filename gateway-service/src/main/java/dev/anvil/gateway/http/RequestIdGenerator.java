@@ -1,22 +1,15 @@
 package dev.anvil.gateway.http;
 
-import java.util.HexFormat;
-import java.util.random.RandomGenerator;
+import dev.anvil.runtime.request.RequestIdContext;
 import org.springframework.stereotype.Component;
 
 /** Generates the ids that identify requests in logs, and the id of this gateway. */
 @Component
 final class RequestIdGenerator {
-    private final RandomGenerator random;
-    private final String hostId;
-
-    RequestIdGenerator(RandomGenerator random) {
-        this.random = random;
-        this.hostId = next() + next();
-    }
+    private final String hostId = next() + next();
 
     String next() {
-        return HexFormat.of().withUpperCase().toHexDigits(random.nextLong());
+        return RequestIdContext.newId();
     }
 
     /** The value of {@code x-amz-id-2}. */

@@ -9,6 +9,7 @@ import org.apache.coyote.http11.Http11OutputBuffer;
 import org.apache.coyote.http11.Http11Processor;
 import org.apache.coyote.http11.HttpOutputBuffer;
 import org.apache.coyote.http11.OutputFilter;
+import org.apache.tomcat.util.buf.MessageBytes;
 import org.apache.tomcat.util.net.NioChannel;
 import org.springframework.http.HttpStatus;
 
@@ -97,6 +98,29 @@ final class S3HttpOutputBuffer extends Http11OutputBuffer {
         HttpStatus httpStatus = HttpStatus.resolve(status);
         String reason = httpStatus == null ? "Status" : httpStatus.getReasonPhrase();
         write(("HTTP/1.1 " + status + " " + reason + "\r\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Tomcat creates a {@code CharsetEncoder} for each name and each value, which plain texts do not need. */
+    @Override
+    public void sendHeader(MessageBytes name, MessageBytes value) {
+        if (isPrintableAscii(name) && isPrintableAscii(value)) {
+            write((name.getString() + ": " + value.getString() + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
+        } else {
+            super.sendHeader(name, value);
+        }
+    }
+
+    private static boolean isPrintableAscii(MessageBytes field) {
+        if (field.getType() != MessageBytes.T_STR) {
+            return false;
+        }
+        String text = field.getString();
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override

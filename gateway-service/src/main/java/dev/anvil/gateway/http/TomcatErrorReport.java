@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.util.Objects;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class TomcatErrorReport extends ErrorReportValve {
     private static final int MIN_ERROR_STATUS = 400;
 
-    private final transient RequestIdGenerator ids = new RequestIdGenerator(new SecureRandom());
+    private final transient RequestIdGenerator ids = new RequestIdGenerator();
 
     @Override
     protected void report(Request request, Response response, @Nullable Throwable failure) {

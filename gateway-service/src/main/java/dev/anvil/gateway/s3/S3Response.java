@@ -4,20 +4,19 @@ import dev.anvil.s3.xml.XmlWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A response: status, headers in order, and body. */
 public record S3Response(int status, List<Header> headers, Body body) {
-    private static final DateTimeFormatter HTTP_DATE = DateTimeFormatter.ofPattern(
-                    "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH)
-            .withZone(ZoneOffset.UTC);
+    private static final List<String> DAYS = List.of("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun");
+    private static final List<String> MONTHS =
+            List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
 
     /** The length of streams that are sent in chunks. */
     public static final long UNKNOWN_LENGTH = -1;
@@ -82,8 +81,17 @@ public record S3Response(int status, List<Header> headers, Body body) {
         return header(name, httpDate(value));
     }
 
+    /** Most responses have such a date, and a {@code DateTimeFormatter} is several times slower. */
     public static String httpDate(Instant value) {
-        return HTTP_DATE.format(value);
+        LocalDateTime time = LocalDateTime.ofEpochSecond(value.getEpochSecond(), 0, ZoneOffset.UTC);
+        return DAYS.get(time.getDayOfWeek().getValue() - 1) + ", " + twoDigits(time.getDayOfMonth()) + " "
+                + MONTHS.get(time.getMonthValue() - 1) + " " + twoDigits(time.getYear() / 100)
+                + twoDigits(time.getYear() % 100) + " " + twoDigits(time.getHour()) + ":"
+                + twoDigits(time.getMinute()) + ":" + twoDigits(time.getSecond()) + " GMT";
+    }
+
+    private static String twoDigits(int number) {
+        return number < 10 ? "0" + number : Integer.toString(number);
     }
 
     public S3Response withStatus(int replacement) {

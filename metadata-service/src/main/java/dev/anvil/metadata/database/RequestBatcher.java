@@ -108,8 +108,14 @@ public final class RequestBatcher<Q, R> {
         }
     }
 
+    @SuppressWarnings("ThreadPriorityCheck") // The result does not depend on the scheduler, only the size of batches.
     private void runBatchWith(BatchedRequest<Q, R> request) {
         try {
+            if (Thread.currentThread().isVirtual()) {
+                // If the processors are busy, requests that are ready to run can join the batch. Otherwise this thread
+                // continues at once.
+                Thread.yield();
+            }
             run(withWaitingRequests(request));
         } finally {
             startNext();

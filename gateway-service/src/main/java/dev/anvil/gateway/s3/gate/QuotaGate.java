@@ -6,6 +6,7 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.archive.ArchiveExtraction;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
@@ -16,6 +17,8 @@ import org.springframework.stereotype.Component;
 @Component
 @Order(3)
 final class QuotaGate implements AuthorizedRequestCheck {
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
+
     private final QuotaGuard guard;
 
     QuotaGate(QuotaGuard guard) {
@@ -52,8 +55,10 @@ final class QuotaGate implements AuthorizedRequestCheck {
     }
 
     private static Optional<Long> number(Optional<String> text) {
-        return text.map(String::strip)
-                .filter(digits -> digits.matches("[0-9]{1,18}"))
-                .map(Long::valueOf);
+        return text.map(String::strip).filter(QuotaGate::isNumber).map(Long::valueOf);
+    }
+
+    private static boolean isNumber(String text) {
+        return NUMBER.matcher(text).matches();
     }
 }

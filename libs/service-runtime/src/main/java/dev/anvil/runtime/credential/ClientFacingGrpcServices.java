@@ -9,4 +9,13 @@ public record ClientFacingGrpcServices(List<String> prefixes) {
     public ClientFacingGrpcServices {
         prefixes = List.copyOf(prefixes);
     }
+
+    public boolean containsMethod(String fullMethodName) {
+        for (String prefix : prefixes) {
+            if (fullMethodName.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
+    }
 }

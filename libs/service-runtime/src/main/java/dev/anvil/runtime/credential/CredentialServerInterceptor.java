@@ -23,15 +23,11 @@ public final class CredentialServerInterceptor implements ServerInterceptor {
     @Override
     public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
             ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
-        if (isPublic(call.getMethodDescriptor().getFullMethodName())
+        if (publicServices.containsMethod(call.getMethodDescriptor().getFullMethodName())
                 || credential.accepts(headers.get(CredentialClientInterceptor.HEADER))) {
             return next.startCall(call, headers);
         }
         call.close(REFUSAL, new Metadata());
         return new ServerCall.Listener<>() {};
-    }
-
-    private boolean isPublic(String method) {
-        return publicServices.prefixes().stream().anyMatch(method::startsWith);
     }
 }

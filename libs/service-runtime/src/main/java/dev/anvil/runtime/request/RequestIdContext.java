@@ -2,7 +2,6 @@ package dev.anvil.runtime.request;
 
 import io.grpc.Metadata;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
@@ -68,9 +67,10 @@ public final class RequestIdContext {
         return true;
     }
 
-    static String newId() {
+    /** Ids are no secrets, so they need no secure source of randomness. */
+    public static String newId() {
         return HexFormat.of()
-                .toHexDigits(ThreadLocalRandom.current().nextLong())
-                .toUpperCase(Locale.ROOT);
+                .withUpperCase()
+                .toHexDigits(ThreadLocalRandom.current().nextLong());
     }
 }

@@ -23,8 +23,8 @@ public final class RequestIdServerInterceptor implements ServerInterceptor {
     @Override
     public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
             ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
-        boolean isClientCall = publicServices.prefixes().stream()
-                .anyMatch(call.getMethodDescriptor().getFullMethodName()::startsWith);
+        boolean isClientCall =
+                publicServices.containsMethod(call.getMethodDescriptor().getFullMethodName());
         @Nullable String id = isClientCall ? RequestIdContext.newId() : headers.get(RequestIdContext.HEADER);
         if (id == null || !RequestIdContext.isValid(id)) {
             return next.startCall(call, headers);

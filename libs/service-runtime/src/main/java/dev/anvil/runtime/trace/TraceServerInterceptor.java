@@ -31,7 +31,7 @@ final class TraceServerInterceptor implements ServerInterceptor {
             ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
         String method = call.getMethodDescriptor().getFullMethodName();
         Context parent = RequestTracer.PROPAGATOR.extract(Context.root(), headers, GrpcTraceHeaderAccessor.INSTANCE);
-        boolean isClientCall = publicServices.prefixes().stream().anyMatch(method::startsWith);
+        boolean isClientCall = publicServices.containsMethod(method);
         if (!isClientCall && !Span.fromContext(parent).getSpanContext().isValid()) {
             return next.startCall(call, headers);
         }
