@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Batches concurrent queries into one SQL statement. Only a few statements run at once; further callers wait for the
  * next one and share it, as in <a href="https://doi.org/10.1145/1810479.1810540">flat combining</a>. So the cost per
- * caller falls with the number of callers, and a single caller does not wait.
+ * caller falls with the number of callers, and a single caller waits for no other statement.
  *
  * <p>If no statement has completed for a while, new callers run on their own instead of waiting behind statements that
  * hang; the connection pool then reports the problem.

@@ -38,7 +38,6 @@ import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
 import dev.anvil.storage.StorageNodeApplication;
 import io.grpc.BindableService;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
@@ -282,26 +281,19 @@ public final class ServiceLauncher implements AutoCloseable {
             return;
         }
         if (name.equals(STORAGE)) {
-            // The drives may be announced before the server has started.
-            registerLocalDrives(context, address, List.of());
+            // The drives are announced with this address. Services of this process call them without a socket.
+            local.add(
+                    address,
+                    context.getEnvironment().getRequiredProperty("spring.grpc.server.inprocess.name"),
+                    List.of(),
+                    false);
         }
         context.addApplicationListener(new ApplicationListener<GrpcServerStartedEvent>() {
             @Override
             public void onApplicationEvent(GrpcServerStartedEvent event) {
-                List<ServerServiceDefinition> services = event.getServer().getImmutableServices();
-                nodeServer.add(services);
-                if (name.equals(STORAGE)) {
-                    registerLocalDrives(context, address, services);
-                }
+                nodeServer.add(event.getServer().getImmutableServices());
             }
         });
-    }
-
-    /** The drives are announced with this address. Services of this process call them without a socket. */
-    private void registerLocalDrives(
-            GenericApplicationContext context, HostPort address, List<ServerServiceDefinition> services) {
-        String server = context.getEnvironment().getRequiredProperty("spring.grpc.server.inprocess.name");
-        local.add(address, server, services, false);
     }
 
     private JoinGrpcService joinService() {

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles one write stream. The next frame is requested only after the previous one has been written to the file, so
- * gRPC's flow control slows down the senders of a slow drive and nothing is queued here. Responses are sent from the
+ * gRPC's flow control slows down the senders of a slow drive and nothing is queued here. (Senders in the same process
+ * queue a few frames in the transport.) Responses are sent from the
  * thread that syncs the drive. When the node stops, shards that have begun are completed, new ones are rejected, and
  * then the stream ends.
  */

@@ -55,10 +55,8 @@ final class QuotaGate implements AuthorizedRequestCheck {
     }
 
     private static Optional<Long> number(Optional<String> text) {
-        return text.map(String::strip).filter(QuotaGate::isNumber).map(Long::valueOf);
-    }
-
-    private static boolean isNumber(String text) {
-        return NUMBER.matcher(text).matches();
+        return text.map(String::strip)
+                .filter(digits -> NUMBER.matcher(digits).matches())
+                .map(Long::valueOf);
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The long-lived stream that all shards for one drive share. It is connecting, then open, then closed.
  *
- * <p>A frame is passed to gRPC only when the call is ready. This limits the data that is queued for the socket. In
+ * <p>A frame for a remote drive is passed to gRPC only when the call is ready. This limits the data that is queued for the socket. In
  * addition, a ready call copies the message before {@code sendMessage} returns, so callers can reuse the array of a
  * unit.
  *
@@ -44,10 +44,14 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
      */
     private static final int RESPONSE_BATCH = 1 << 20;
 
-    /** Further frames are queued for a local drive until the queue has this many bytes or this many frames. */
+    /**
+     * After a local drive was ready, frames are sent without waiting until they have this size. So its queue has at
+     * most this size and one unit.
+     */
     private static final int LOCAL_QUEUE_BYTES = 64 << 10;
 
-    private static final int LOCAL_QUEUE_FRAMES = 16;
+    /** Smaller frames count with this size, which limits their number. */
+    private static final int MIN_FRAME_BYTES = 4 << 10;
 
     /** A local drive that is busy for longer may hang. Writers then wait, and choose another one after a timeout. */
     private static final long LOCAL_QUEUE_NANOS = Duration.ofMillis(100).toNanos();
@@ -74,8 +78,8 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     private boolean reached;
     private int responsesInBatch;
 
-    /** What may be queued before the call is ready again, and when it was last ready. Guarded by the state lock. */
-    private int freeQueueBytes;
+    /** What may still be sent before the call is ready again, and when it was last ready. Guarded by the state lock. */
+    private int bytesWithoutWaiting;
 
     private long lastReadyNanos;
 
@@ -163,12 +167,12 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
 
     private boolean tryReserve(int bytes) {
         if (call().isReady()) {
-            freeQueueBytes = local ? LOCAL_QUEUE_BYTES : 0;
+            bytesWithoutWaiting = local ? LOCAL_QUEUE_BYTES : 0;
             lastReadyNanos = nanoClock.getAsLong();
-        } else if (freeQueueBytes <= 0 || nanoClock.getAsLong() - lastReadyNanos > LOCAL_QUEUE_NANOS) {
+        } else if (bytesWithoutWaiting <= 0 || nanoClock.getAsLong() - lastReadyNanos > LOCAL_QUEUE_NANOS) {
             return false;
         }
-        freeQueueBytes -= bytes;
+        bytesWithoutWaiting -= bytes;
         return true;
     }
 
@@ -184,7 +188,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
                         "drive " + drive + " did not accept this shard within " + timeout.toMillis() + " ms");
             }
             int bytes = frame.unit() == null ? 0 : frame.unit().length();
-            reserve(Math.max(bytes, LOCAL_QUEUE_BYTES / LOCAL_QUEUE_FRAMES), timeout);
+            reserve(Math.max(bytes, MIN_FRAME_BYTES), timeout);
             send(firstFrame ? frame.with(new OutgoingShardWriteFrame.Opening(drive.toString(), catalogue)) : frame);
             firstFrame = false;
         } catch (InterruptedException e) {

@@ -93,7 +93,7 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
         if (known != null && known.address().equals(address)) {
             return known;
         }
-        // If a drive has moved to another node, its connection is replaced and calls on the old one fail.
+        // If a drive has moved to another node, its connection is replaced and the old one is closed.
         return links.compute(drive, (_, old) -> {
             if (old != null && old.address().equals(address)) {
                 return old;

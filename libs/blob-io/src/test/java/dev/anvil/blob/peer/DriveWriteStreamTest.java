@@ -104,7 +104,7 @@ final class DriveWriteStreamTest {
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
 
         assertThatThrownBy(() -> stream.awaitReady(Duration.ZERO)).isInstanceOf(ShardException.class);
-        assertThat(circuitBreaker.isLikelyReachable()).isFalse();
+        assertThat(stream.isClosed()).isTrue();
     }
 
     @Test

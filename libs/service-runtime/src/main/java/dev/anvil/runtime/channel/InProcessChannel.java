@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * A channel to a server in this process. Calls of the methods that permit it need no transport: a unary call is
  * executed on the calling thread ({@link InProcessCall}), and a stream of responses on a thread of its own
- * ({@link InProcessStreamingCall}). All others use gRPC's in-process transport.
+ * ({@link InProcessStreamingCall}). All others use gRPC's in-process transport. A shutdown refuses new calls,
+ * but only ends those that use the transport.
  */
 final class InProcessChannel extends ManagedChannel {
     private final ManagedChannel transport;
@@ -54,7 +55,9 @@ final class InProcessChannel extends ManagedChannel {
     @Override
     public <ReqT, RespT> ClientCall<ReqT, RespT> newCall(MethodDescriptor<ReqT, RespT> method, CallOptions options) {
         boolean supported = method.getType() == MethodType.UNARY
-                || method.getType() == MethodType.SERVER_STREAMING && options.getDeadline() == null;
+                || method.getType() == MethodType.SERVER_STREAMING
+                        && options.getDeadline() == null
+                        && options.getExecutor() == null;
         boolean direct = supported && methods.containsKey(method.getFullMethodName()) && !transport.isShutdown();
         return (direct ? directChannel : transport).newCall(method, options);
     }

@@ -25,7 +25,8 @@ public final class InProcessServerRegistry {
     /**
      * @param name the name of the in-process server with the same services
      * @param unaryMethods those that may run on the thread of the caller, by their full names
-     * @param streamingMethods those with a stream of responses, by their full names
+     * @param streamingMethods those with a stream of responses, by their full names. An address can be added before
+     * its server has started, so they may appear later
      */
     record Server(
             String host,
@@ -34,6 +35,8 @@ public final class InProcessServerRegistry {
             Map<String, ServerMethodDefinition<?, ?>> streamingMethods) {}
 
     private final Map<Integer, Server> byPort = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, ServerMethodDefinition<?, ?>>> streamingMethodsByServer =
+            new ConcurrentHashMap<>();
 
     /**
      * @param address the address that the server is bound to
@@ -41,13 +44,15 @@ public final class InProcessServerRegistry {
      * @param onCallingThread whether the unary methods of the services may run on the thread of the caller
      */
     public void add(HostPort address, String name, List<ServerServiceDefinition> services, boolean onCallingThread) {
+        var streamingMethods = streamingMethodsByServer.computeIfAbsent(name, _ -> new ConcurrentHashMap<>());
+        streamingMethods.putAll(methods(services, MethodType.SERVER_STREAMING));
         byPort.put(
                 address.port(),
                 new Server(
                         address.host(),
                         name,
                         onCallingThread ? methods(services, MethodType.UNARY) : Map.of(),
-                        methods(services, MethodType.SERVER_STREAMING)));
+                        streamingMethods));
     }
 
     private static Map<String, ServerMethodDefinition<?, ?>> methods(

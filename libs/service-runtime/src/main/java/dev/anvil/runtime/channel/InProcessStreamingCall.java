@@ -12,7 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * thread. gRPC's in-process transport costs more than the read of a small shard.
  *
  * <p>The method must respond from its callbacks, and only while the call is ready. The client learns of its own
- * cancellation when the current callback has returned. Deadlines are not supported.
+ * cancellation when the current callback has returned. Deadlines, executors and the caller's {@code Context} have no
+ * effect, so a client that stops reading must cancel the call.
  *
  * @param <ServerRespT> differs from {@code RespT} if the two sides have different marshallers
  */
@@ -35,14 +36,14 @@ final class InProcessStreamingCall<ReqT, RespT, ServerRespT> extends ClientCall<
     private final Thread thread = THREADS.newThread(this::serve);
 
     /** The responses that the client has requested and not received. */
-    private final AtomicInteger demand = new AtomicInteger();
+    private final AtomicLong demand = new AtomicLong();
 
     private final AtomicBoolean newDemand = new AtomicBoolean();
+    private final AtomicBoolean started = new AtomicBoolean();
     private volatile @Nullable Status cancellation;
     private @Nullable Listener<RespT> listener;
     private Metadata headers = new Metadata();
     private @Nullable ReqT request;
-    private boolean started;
 
     InProcessStreamingCall(
             MethodDescriptor<ReqT, RespT> clientMethod, ServerMethodDefinition<ReqT, ServerRespT> serverMethod) {
@@ -63,8 +64,9 @@ final class InProcessStreamingCall<ReqT, RespT, ServerRespT> extends ClientCall<
 
     @Override
     public void halfClose() {
-        started = true;
-        thread.start();
+        if (started.compareAndSet(false, true)) {
+            thread.start();
+        }
     }
 
     @Override
@@ -77,40 +79,40 @@ final class InProcessStreamingCall<ReqT, RespT, ServerRespT> extends ClientCall<
     @Override
     public void cancel(@Nullable String message, @Nullable Throwable cause) {
         cancellation = Status.CANCELLED.withDescription(message).withCause(cause);
-        if (started) {
-            LockSupport.unpark(thread);
-        } else if (listener != null) {
+        if (listener != null) {
+            // Only the thread of the call notifies the listener.
             halfClose();
+            LockSupport.unpark(thread);
         }
     }
 
     private void serve() {
         Responses responses = new Responses(Objects.requireNonNull(listener, "the call was not started"));
-        ServerCall.Listener<ReqT> method = new ServerCall.Listener<>() {};
+        ServerCall.Listener<ReqT> serverListener = new ServerCall.Listener<>() {};
         try {
             if (cancellation == null) {
-                method = serverMethod.getServerCallHandler().startCall(responses, headers);
-                method.onMessage(Objects.requireNonNull(request, "the call has no request"));
-                method.onHalfClose();
+                serverListener = serverMethod.getServerCallHandler().startCall(responses, headers);
+                serverListener.onMessage(Objects.requireNonNull(request, "the call has no request"));
+                serverListener.onHalfClose();
             }
             while (!responses.closed && cancellation == null) {
                 if (newDemand.getAndSet(false)) {
-                    method.onReady();
+                    serverListener.onReady();
                 } else {
                     LockSupport.park(this);
                 }
             }
         } catch (RuntimeException | Error e) {
             responses.close(Status.UNKNOWN.withDescription("the method failed").withCause(e), new Metadata());
-            method.onCancel();
+            serverListener.onCancel();
             // The thread's handler of uncaught exceptions reports it.
             throw e;
         }
         if (responses.closed) {
-            method.onComplete();
+            serverListener.onComplete();
         } else {
             responses.close(Objects.requireNonNull(cancellation), new Metadata());
-            method.onCancel();
+            serverListener.onCancel();
         }
     }
 
@@ -151,10 +153,19 @@ final class InProcessStreamingCall<ReqT, RespT, ServerRespT> extends ClientCall<
                     throw new IllegalStateException("the method responded although the call was not ready");
                 }
                 if (!isCancelled()) {
-                    client.onMessage(clientMethod.parseResponse(stream));
+                    deliver(stream);
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
+            }
+        }
+
+        /** A failure of the client must not reach the method, which would release memory that the client may hold. */
+        private void deliver(InputStream message) {
+            try {
+                client.onMessage(clientMethod.parseResponse(message));
+            } catch (RuntimeException e) {
+                cancel("the client failed to read a response", e);
             }
         }
 

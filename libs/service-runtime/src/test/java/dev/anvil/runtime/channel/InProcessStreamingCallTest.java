@@ -18,10 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class InProcessStreamingCallTest {
     private static final Metadata.Key<String> REASON = Metadata.Key.of("reason", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -35,6 +36,7 @@ class InProcessStreamingCallTest {
             .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
             .setFullMethodName("test/Count")
             .build();
+    private volatile @Nullable RuntimeException failure;
 
     @Test
     void sendsEachResponseWhenItIsRequested() throws InterruptedException {
@@ -107,6 +109,25 @@ class InProcessStreamingCallTest {
         assertThat(openMessages).hasValue(0);
     }
 
+    @Test
+    void aFailureOfTheClientCancelsTheCall() {
+        failure = new IllegalStateException("broken");
+        call(countTo(3)).request(3);
+
+        assertThat(status.join().getCode()).isEqualTo(Status.Code.CANCELLED);
+        assertThat(status.join().getCause()).isSameAs(failure);
+        assertThat(endOnServer.join()).isEqualTo("cancelled");
+    }
+
+    @Test
+    void aCallCanBeCancelledBeforeItsRequestIsComplete() {
+        ClientCall<Integer, Integer> call = start(countTo(3));
+        call.cancel("not needed", null);
+        call.halfClose();
+
+        assertThat(status.join().getCode()).isEqualTo(Status.Code.CANCELLED);
+    }
+
     private static Consumer<ServerCallStreamObserver<Integer>> countTo(int end) {
         AtomicInteger next = new AtomicInteger();
         return out -> {
@@ -120,6 +141,13 @@ class InProcessStreamingCallTest {
     }
 
     private ClientCall<Integer, Integer> call(Consumer<ServerCallStreamObserver<Integer>> onReady) {
+        ClientCall<Integer, Integer> call = start(onReady);
+        call.sendMessage(0);
+        call.halfClose();
+        return call;
+    }
+
+    private ClientCall<Integer, Integer> start(Consumer<ServerCallStreamObserver<Integer>> onReady) {
         ServerCalls.ServerStreamingMethod<Integer, Integer> server = (_, observer) -> {
             ServerCallStreamObserver<Integer> out = (ServerCallStreamObserver<Integer>) observer;
             out.setOnCancelHandler(() -> endOnServer.complete("cancelled"));
@@ -136,6 +164,10 @@ class InProcessStreamingCallTest {
                 new ClientCall.Listener<>() {
                     @Override
                     public void onMessage(Integer message) {
+                        RuntimeException thrown = failure;
+                        if (thrown != null) {
+                            throw thrown;
+                        }
                         received.add(message);
                     }
 
@@ -146,8 +178,6 @@ class InProcessStreamingCallTest {
                     }
                 },
                 new Metadata());
-        call.sendMessage(0);
-        call.halfClose();
         return call;
     }
 
