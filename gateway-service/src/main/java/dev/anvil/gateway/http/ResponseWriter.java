@@ -2,6 +2,8 @@ package dev.anvil.gateway.http;
 
 import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlWriter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -12,6 +14,9 @@ import java.util.List;
 
 /** Writes responses. After the first byte, a failure can only be reported by closing the connection. */
 final class ResponseWriter {
+    /** Leaves room for the status line and the headers that all responses have. */
+    private static final int MAX_HEADER_BYTES = TomcatCustomizer.MAX_RESPONSE_HEADER_BYTES - 1024;
+
     private final HttpServletRequest request;
     private final HttpServletResponse response;
     private final boolean headRequest;
@@ -25,12 +30,22 @@ final class ResponseWriter {
     }
 
     void write(S3Response s3Response, List<S3Response.Header> additionalHeaders) throws IOException {
+        int headerBytes = size(s3Response.headers());
+        if (headerBytes > MAX_HEADER_BYTES) {
+            throw new S3ErrorException(
+                    S3ErrorCode.INVALID_REQUEST,
+                    "The headers of the response would have " + headerBytes + " bytes, but the limit is "
+                            + MAX_HEADER_BYTES + ". Please use shorter response-* parameters or metadata.");
+        }
         response.setStatus(s3Response.status());
         for (S3Response.Header header : s3Response.headers()) {
             writeHeader(header.name(), header.value());
         }
-        for (S3Response.Header header : additionalHeaders) {
-            writeHeader(header.name(), header.value());
+        // The request may have changed something, so headers of CORS that do not fit must not turn it into an error.
+        if (headerBytes + size(additionalHeaders) <= MAX_HEADER_BYTES) {
+            for (S3Response.Header header : additionalHeaders) {
+                writeHeader(header.name(), header.value());
+            }
         }
         switch (s3Response.body()) {
             case S3Response.Body.None _ -> {}
@@ -43,6 +58,16 @@ final class ResponseWriter {
                 }
             }
         }
+    }
+
+    private static int size(List<S3Response.Header> headers) {
+        int bytes = 0;
+        for (S3Response.Header header : headers) {
+            bytes += header.name().length()
+                    + ": \r\n".length()
+                    + HeaderEncoding.toWire(header.value()).length();
+        }
+        return bytes;
     }
 
     private void writeHeader(String name, String value) {

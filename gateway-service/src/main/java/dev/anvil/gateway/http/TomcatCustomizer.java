@@ -28,6 +28,10 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
     static final int BUFFER_BYTES = 256 * 1024;
 
     private static final int MAX_HEADER_BYTES = 32 * 1024;
+
+    /** Responses return the stored headers of an upload and add their own. */
+    static final int MAX_RESPONSE_HEADER_BYTES = 2 * MAX_HEADER_BYTES;
+
     private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(75);
 
     private final InetAddress address;
@@ -104,8 +108,7 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
         set(connector, "maxConnections", String.valueOf(maxConnections));
         set(connector, "acceptCount", String.valueOf(ClientConnectionSettings.ACCEPT_QUEUE));
         set(connector, "maxHttpRequestHeaderSize", String.valueOf(MAX_HEADER_BYTES));
-        // Responses return the stored headers of an upload and add their own.
-        set(connector, "maxHttpResponseHeaderSize", String.valueOf(2 * MAX_HEADER_BYTES));
+        set(connector, "maxHttpResponseHeaderSize", String.valueOf(MAX_RESPONSE_HEADER_BYTES));
         set(connector, "continueResponseTiming", "onRead");
         set(connector, "maxSwallowSize", String.valueOf(GatewayServlet.MAX_SWALLOWED_BYTES));
         set(connector, "keepAliveTimeout", String.valueOf(KEEP_ALIVE_TIMEOUT.toMillis()));

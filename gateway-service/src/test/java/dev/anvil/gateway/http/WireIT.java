@@ -492,6 +492,21 @@ class WireIT {
     }
 
     @Test
+    void headersThatDoNotFitIntoAResponseResultInAnError() throws IOException {
+        // These bytes are Latin-1. In the response they are UTF-8, and twice as many.
+        String headers = "Content-Length: 0\r\nContent-Type: " + "\u00e4".repeat(32_300) + "\r\n";
+        try (RawClient client = client()) {
+            client.send(signed("PUT", "/photos/wide", headers).getBytes(StandardCharsets.ISO_8859_1));
+            assertThat(client.receive(false).status()).isEqualTo(200);
+
+            Response response = client.exchange(signed("GET", "/photos/wide", ""));
+
+            assertThat(response.status()).isEqualTo(400);
+            assertThat(response.body()).contains("The headers of the response would have");
+        }
+    }
+
+    @Test
     void measuresRequests() throws Exception {
         try (RawClient client = client()) {
             client.exchange(signed("GET", "/photos/nothing", ""));

@@ -26,6 +26,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,9 +34,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
@@ -45,6 +44,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class AccessLogDelivery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLogDelivery.class);
+    private static final SecureRandom RANDOM = new SecureRandom();
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd-HH-mm-ss-").withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter PARTITION =
@@ -170,9 +170,7 @@ final class AccessLogDelivery implements AutoCloseable {
 
     private String keyOf(AccessLogBuffer log, Instant now) {
         BucketLoggingTarget rule = log.id().rule();
-        String unique = HexFormat.of()
-                .toHexDigits(ThreadLocalRandom.current().nextLong())
-                .toUpperCase(Locale.ROOT);
+        String unique = HexFormat.of().withUpperCase().toHexDigits(RANDOM.nextLong());
         return rule.prefix()
                 + switch (rule.format()) {
                     case SIMPLE -> TIME.format(now);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -196,6 +197,11 @@ final class SettingsTest {
                 .isEqualTo("InvalidArgument");
         assertThat(putRule(on + "<Prefix/><Expiration><Date>2020-01-01T01:00:00Z</Date></Expiration>"))
                 .isEqualTo("InvalidArgument");
+        for (String date : List.of("+10000-01-01T00:00:00Z", "-0001-01-01", "+999999999-12-31")) {
+            assertThat(putRule(on + "<Prefix/><Expiration><Date>" + date + "</Date></Expiration>"))
+                    .as(date)
+                    .isEqualTo("InvalidArgument");
+        }
         assertThat(putRule(on + "<Prefix/><Transition><Days>1</Days><StorageClass>GLACIER</StorageClass></Transition>"))
                 .isEqualTo("NotImplemented");
         assertThat(putRule(on + "<Filter><Tag><Key>a</Key><Value>b</Value></Tag></Filter>"

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses and validates lifecycle configurations, both in requests and as they are stored. */
 public final class LifecycleDocumentParser {
+    private static final Instant FIRST_DATE = Instant.parse("0001-01-01T00:00:00Z");
+    private static final Instant LAST_DATE = Instant.parse("9999-12-31T00:00:00Z");
     private static final int MAX_RULES = 1_000;
     private static final int MAX_ID_LENGTH = 255;
     private static final int MAX_NEWER_VERSIONS = 100;
@@ -209,6 +211,10 @@ public final class LifecycleDocumentParser {
         Instant date = instant(text.strip());
         if (!date.truncatedTo(ChronoUnit.DAYS).equals(date)) {
             throw invalid("'Date' must be at midnight GMT");
+        }
+        // The stored document has years of four digits.
+        if (date.isBefore(FIRST_DATE) || date.isAfter(LAST_DATE)) {
+            throw invalid("'Date' must be in the years 1 to 9999");
         }
         return date;
     }
