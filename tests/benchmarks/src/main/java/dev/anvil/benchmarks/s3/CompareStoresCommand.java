@@ -61,7 +61,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
             2_000,
             List.of(Workload.put, Workload.get, Workload.head, Workload.list, Workload.copy, Workload.delete));
 
-    /** A store is warm when a pass over the small objects is less than this factor faster than the one before. */
+    /** A store is warm when a pass over the small objects differs from the one before by less than this factor. */
     private static final double WARM_FACTOR = 1.05;
 
     private static final List<Group> GROUPS = List.of(
@@ -205,7 +205,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
         }
     }
 
-    /** Loads the store until it does not get faster any more. */
+    /** Loads the store until its speed does not change any more. */
     private void warmUp(String name, StoreProcess store) throws IOException, InterruptedException {
         double previous = 0;
         for (int pass = 1; pass <= warmUpPasses; pass++) {
@@ -219,7 +219,8 @@ public final class CompareStoresCommand implements Callable<Integer> {
                     .mapToDouble(result -> Math.log(result.perSecond()))
                     .average()
                     .orElse(Double.NEGATIVE_INFINITY));
-            if (geometricMean <= previous * WARM_FACTOR) {
+            // A pass that is much slower than the one before was disturbed, and says nothing about the warm-up.
+            if (geometricMean <= previous * WARM_FACTOR && previous <= geometricMean * WARM_FACTOR) {
                 return;
             }
             previous = geometricMean;
