@@ -36,6 +36,12 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
      */
     private static final String DISABLE_JIT = "set jit = off";
 
+    /**
+     * The driver would choose the zone of the JVM. East of UTC, the end of the year 9999 then has a year of five digits
+     * in JSON, which Java does not parse.
+     */
+    private static final String USE_UTC = "set timezone = 'UTC'";
+
     private final DatabaseSettings settings;
     private final MovedDatabaseUrls moved;
     private final @Nullable MeterRegistry meters;
@@ -75,13 +81,14 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
         // The pool reconnects by itself, so an unreachable database is no reason to fail here.
         config.setInitializationFailTimeout(-1);
         config.setConnectionInitSql(
-                "set statement_timeout = %d; set lock_timeout = %d; set idle_in_transaction_session_timeout = %d; %s; %s"
+                "set statement_timeout = %d; set lock_timeout = %d; set idle_in_transaction_session_timeout = %d; %s; %s; %s"
                         .formatted(
                                 settings.statementTimeout().toMillis(),
                                 settings.lockTimeout().toMillis(),
                                 settings.statementTimeout().multipliedBy(2).toMillis(),
                                 PREFER_INDEXES,
-                                DISABLE_JIT));
+                                DISABLE_JIT,
+                                USE_UTC));
         Properties pooled = properties(settings.connectionTimeout());
         // If the server disappears without closing the connection, stop waiting after the longest allowed statement.
         PGProperty.SOCKET_TIMEOUT.set(

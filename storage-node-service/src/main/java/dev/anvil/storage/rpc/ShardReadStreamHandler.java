@@ -6,7 +6,7 @@ import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.StorageFailure;
 import io.grpc.stub.ServerCallStreamObserver;
 
-/** Sends units as fast as the reader accepts them. A slow reader costs the memory of one unit and no platform thread. */
+/** Sends units as fast as the reader accepts them. A slow reader costs one unit of memory and no platform thread. */
 final class ShardReadStreamHandler implements Runnable {
     private final Drive drive;
     private final ShardId shard;

@@ -28,6 +28,8 @@ public final class ObjectLockHeaders {
                     "uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
+    private static final Instant LAST_RETENTION = Instant.parse("9999-12-31T23:59:59.999999999Z");
+
     private ObjectLockHeaders() {}
 
     /** Returns the lock of a new object, as specified by the request or else by the bucket. */
@@ -89,6 +91,10 @@ public final class ObjectLockHeaders {
     public static Instant requireFuture(Instant until, Instant now) {
         if (!until.isAfter(now)) {
             throw invalidArgument("The retain until date must be in the future!", RETAIN_UNTIL, until.toString());
+        }
+        if (until.isAfter(LAST_RETENTION)) {
+            throw invalidArgument(
+                    "The retain until date must not be after the year 9999.", RETAIN_UNTIL, until.toString());
         }
         return until;
     }

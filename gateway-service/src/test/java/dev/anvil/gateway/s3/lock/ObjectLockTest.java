@@ -124,5 +124,12 @@ final class ObjectLockTest {
                                         + "<RetainUntilDate>2020-01-01T00:00:00Z</RetainUntilDate></Retention>")
                         .code())
                 .isEqualTo("InvalidArgument");
+        assertThat(gateway.send(
+                                "PUT",
+                                "/locked/a?retention",
+                                "<Retention><Mode>GOVERNANCE</Mode>"
+                                        + "<RetainUntilDate>+999999999-01-01T00:00:00Z</RetainUntilDate></Retention>")
+                        .code())
+                .isEqualTo("InvalidArgument");
     }
 }

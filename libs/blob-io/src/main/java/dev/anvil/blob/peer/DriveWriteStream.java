@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The long-lived stream that all shards for one drive share. It is connecting, then open, then closed.
  *
- * <p>A frame for a remote drive is passed to gRPC only when the call is ready. This limits the data that is queued for the socket. In
- * addition, a ready call copies the message before {@code sendMessage} returns, so callers can reuse the array of a
- * unit.
+ * <p>A frame for a remote drive is passed to gRPC only when the call is ready. This limits the data that is queued for
+ * the socket. In addition, a ready call copies the message before {@code sendMessage} returns, so callers can reuse the
+ * array of a unit.
  *
  * <p>Without a socket the marshaller copies the unit, see {@link DriveMethodDescriptors}. Such a call is ready only
  * while the drive is idle, so each small write would wait for the previous one. Therefore a few frames are queued.

@@ -58,6 +58,10 @@ public final class XmlReader {
     private XmlReader(InputStream document) throws XMLStreamException {
         input = document instanceof XmlTokenLimitInputStream limited ? limited : null;
         reader = factory().createXMLStreamReader(decode(document));
+        // XML 1.1 permits control characters, with which a stored document could not be read again.
+        if (reader.getVersion() != null && !reader.getVersion().equals("1.0")) {
+            throw new XMLStreamException("only XML 1.0 is supported");
+        }
     }
 
     /** Decodes UTF-8 instead of the parser, which prints invalid bytes as an error on the terminal. */

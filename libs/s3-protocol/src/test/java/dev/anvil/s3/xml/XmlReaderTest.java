@@ -38,6 +38,7 @@ class XmlReaderTest {
                 "<a/><b/>",
                 "<!DOCTYPE a [<!ENTITY e 'x'>]><a>&e;</a>",
                 "<!DOCTYPE a SYSTEM 'file:///etc/passwd'><a/>",
+                "<?xml version='1.1'?><a>&#1;</a>",
                 "<other/>"
             })
     void refusesMalformedAndUnexpectedDocuments(String document) {

@@ -55,9 +55,9 @@ final class InProcessChannel extends ManagedChannel {
     @Override
     public <ReqT, RespT> ClientCall<ReqT, RespT> newCall(MethodDescriptor<ReqT, RespT> method, CallOptions options) {
         boolean supported = method.getType() == MethodType.UNARY
-                || method.getType() == MethodType.SERVER_STREAMING
+                || (method.getType() == MethodType.SERVER_STREAMING
                         && options.getDeadline() == null
-                        && options.getExecutor() == null;
+                        && options.getExecutor() == null);
         boolean direct = supported && methods.containsKey(method.getFullMethodName()) && !transport.isShutdown();
         return (direct ? directChannel : transport).newCall(method, options);
     }

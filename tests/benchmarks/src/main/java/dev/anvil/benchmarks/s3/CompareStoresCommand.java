@@ -61,7 +61,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
             2_000,
             List.of(Workload.put, Workload.get, Workload.head, Workload.list, Workload.copy, Workload.delete));
 
-    /** A store is warm when a pass over the small objects differs from the one before by less than this factor. */
+    /** A store is warm when a pass over the small objects is within this factor of the fastest one before. */
     private static final double WARM_FACTOR = 1.05;
 
     private static final List<Group> GROUPS = List.of(
@@ -219,11 +219,11 @@ public final class CompareStoresCommand implements Callable<Integer> {
                     .mapToDouble(result -> Math.log(result.perSecond()))
                     .average()
                     .orElse(Double.NEGATIVE_INFINITY));
-            // A pass that is much slower than the one before was disturbed, and says nothing about the warm-up.
+            // A pass that is much slower than an earlier one was disturbed, and says nothing about the warm-up.
             if (geometricMean <= previous * WARM_FACTOR && previous <= geometricMean * WARM_FACTOR) {
                 return;
             }
-            previous = geometricMean;
+            previous = Math.max(previous, geometricMean);
         }
     }
 
