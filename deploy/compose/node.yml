@@ -9,7 +9,7 @@ services:
       # Passwords must be URL-encoded.
       GLOBAL_DATABASE_URL: ${GLOBAL_DATABASE_URL:?postgres://user:password@host:5432/anvil_global}
       REGIONAL_DATABASE_URL: ${REGIONAL_DATABASE_URL:?postgres://user:password@host:5432/anvil_regional}
-      REGION: ${REGION:-europe-west-1}
+      REGION: ${REGION:-us-east-1}
       # Must be the same on all hosts. Generate it with: openssl rand -hex 32
       JWT_SECRET: ${JWT_SECRET:?}
       ANVIL_SECRET_ENCRYPTION_KEY: ${ANVIL_SECRET_ENCRYPTION_KEY:?}

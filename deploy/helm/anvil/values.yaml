@@ -1,6 +1,7 @@
 # All values with their defaults. values.schema.json describes every value; others are refused.
 
 # An installation is one region. Regions share the global database and the secrets.
+# With us-east-1 and no further region, clients may name any region.
 region: us-east-1
 
 image:

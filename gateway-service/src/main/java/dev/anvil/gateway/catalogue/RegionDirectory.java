@@ -3,9 +3,11 @@ package dev.anvil.gateway.catalogue;
 import dev.anvil.model.RegionName;
 import java.util.Optional;
 
-/** The endpoints of regions. */
-@FunctionalInterface
+/** The regions of the installation and their endpoints. */
 public interface RegionDirectory {
     /** Returns a URL or HOST:PORT, or empty if none is configured. */
     Optional<String> endpointOf(RegionName region);
+
+    /** Returns false as long as the regions are not known. */
+    boolean hasSeveralRegions();
 }

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.http;
 
+import dev.anvil.gateway.catalogue.RegionDirectory;
+import dev.anvil.signature.AnyRegionSetting;
 import dev.anvil.gateway.admission.AppRateLimiter;
 import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.MinRate;
@@ -83,10 +85,19 @@ class HttpConfiguration {
         return new SigV2Setting(settings.sigV2());
     }
 
+    /**
+     * The name decides, and not whether a variable was set: deployments, {@code anvil.env} and invitations pass the
+     * default on like any other name, and all gateways must agree.
+     */
+    @Bean
+    AnyRegionSetting anyRegionSetting(RegionName region, RegionDirectory regions) {
+        return () -> region.equals(RegionName.DEFAULT) && !regions.hasSeveralRegions();
+    }
+
     @Bean
     Authenticator<Caller.App> authenticator(
-            AccessKeyResolver keys, HttpSettings settings, SigV2Setting sigV2, InstantSource clock) {
-        return new Authenticator<>(keys, settings.regionName(), sigV2, clock);
+            AccessKeyResolver keys, RegionName region, AnyRegionSetting anyRegion, SigV2Setting sigV2, InstantSource clock) {
+        return new Authenticator<>(keys, region, anyRegion, sigV2, clock);
     }
 
     @Bean

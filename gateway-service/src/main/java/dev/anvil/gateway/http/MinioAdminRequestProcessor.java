@@ -39,8 +39,8 @@ final class MinioAdminRequestProcessor {
     }
 
     /**
-     * Returns whether the request is for this API. Its clients sign without a region. S3 refuses such signatures, so
-     * all objects in a bucket with the name {@code minio} remain accessible.
+     * Returns whether the request is for this API. Its clients sign without a region. A bucket with the name
+     * {@code minio} remains accessible to all clients that name one.
      */
     boolean accepts(IncomingRequest incoming) {
         return incoming.rawPath().startsWith(PREFIX) && Authenticator.isSignedWithoutRegion(incoming.headers());

@@ -48,6 +48,14 @@ final class GrpcRegionDirectory implements RegionDirectory {
         return Optional.ofNullable(cached.endpoints().get(region.value())).filter(endpoint -> !endpoint.isEmpty());
     }
 
+    @Override
+    public boolean hasSeveralRegions() {
+        if (isExpired()) {
+            refresh(false);
+        }
+        return cached.endpoints().size() > 1;
+    }
+
     private boolean isExpired() {
         return ticker.read() - cached.expiresNanos() >= 0;
     }

@@ -7,7 +7,7 @@ import dev.anvil.model.RegionName;
  *
  * @param path the path as it was sent
  * @param clientAddress the address of the client
- * @param region the region that the client signed for: that of the gateway or that of the bucket
+ * @param region the region that signatures are expected to name: that of the gateway or that of the bucket
  * @param forwarded whether a gateway of another region forwarded the request
  */
 public record RequestOrigin(

@@ -29,6 +29,7 @@ class SigV4ChunkSignatureVerifierTest {
     private static final Authenticator<String> AUTHENTICATOR = new Authenticator<>(
             (_, _) -> new AccessKey<>(List.of("wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"), "example"),
             new RegionName("us-east-1"),
+            () -> false,
             new SigV2Setting(false),
             InstantSource.fixed(Instant.parse("2013-05-24T00:00:00Z")));
 

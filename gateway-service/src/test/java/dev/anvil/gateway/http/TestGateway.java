@@ -1,5 +1,6 @@
 package dev.anvil.gateway.http;
 
+import dev.anvil.gateway.memory.MemoryRegions;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.ListBucketsRequest;
 import dev.anvil.api.v1.ListBucketsResponse;
@@ -206,7 +207,7 @@ final class TestGateway implements AutoCloseable {
 
         @Bean
         RegionDirectory regionDirectory(MemoryStore store) {
-            return region -> Optional.ofNullable(store.regions.get(region));
+            return new MemoryRegions(store.regions);
         }
 
         @Bean

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.memory;
 
+import java.util.HashMap;
+import dev.anvil.signature.AnyRegionSetting;
 import dev.anvil.blob.BlobIoFactory;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BufferPool;
@@ -125,6 +127,10 @@ public final class MemoryGateway implements AutoCloseable {
     }
 
     public MemoryGateway() {
+        this(REGION);
+    }
+
+    public MemoryGateway(RegionName region) {
         BlobIoFactory blobs = new BlobIoFactory(
                 drives,
                 ErasureCoderFactory.choose(CodingKernelType.WORDS),
@@ -147,8 +153,9 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(ContentWriter.class, () -> writer);
         context.registerBean(ContentCopier.class, () -> new ContentCopier(reader, writer, blocks));
         context.registerBean(CatalogueChangeListeners.class, () -> new CatalogueChangeListeners(List.of()));
-        context.registerBean(RegionName.class, () -> REGION);
-        context.registerBean(RegionDirectory.class, () -> region -> Optional.of("https://" + region + ".example.com"));
+        context.registerBean(RegionName.class, () -> region);
+        context.registerBean(RegionDirectory.class, () -> new MemoryRegions(Map.of()));
+        context.registerBean(AnyRegionSetting.class, () -> () -> region.equals(RegionName.DEFAULT));
         context.registerBean(QuotaGuard.class, () -> new QuotaGuard(usage, System::nanoTime));
         context.registerBean(ObjectDataKeyFactory.class, () -> keys);
         context.registerBean(BodyBufferPool.class, () -> blocks);

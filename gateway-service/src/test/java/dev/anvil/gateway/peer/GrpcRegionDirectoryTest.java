@@ -33,6 +33,7 @@ final class GrpcRegionDirectoryTest {
     private static final class Catalogue extends RegionCatalogueGrpc.RegionCatalogueImplBase {
         private String endpoint = "https://one.example.com";
         private boolean answers = true;
+        private boolean hasSecond = true;
         private int calls;
 
         @Override
@@ -42,10 +43,12 @@ final class GrpcRegionDirectoryTest {
                 observer.onError(Status.UNAVAILABLE.asRuntimeException());
                 return;
             }
-            observer.onNext(ListRegionsResponse.newBuilder()
-                    .addRegions(Region.newBuilder().setName(FAR.value()).setEndpoint(endpoint))
-                    .addRegions(Region.newBuilder().setName("silent-1"))
-                    .build());
+            ListRegionsResponse.Builder regions = ListRegionsResponse.newBuilder()
+                    .addRegions(Region.newBuilder().setName(FAR.value()).setEndpoint(endpoint));
+            if (hasSecond) {
+                regions.addRegions(Region.newBuilder().setName("silent-1"));
+            }
+            observer.onNext(regions.build());
             observer.onCompleted();
         }
     }
@@ -109,5 +112,15 @@ final class GrpcRegionDirectoryTest {
         catalogue.answers = true;
         pass(GrpcRegionDirectory.RETRY_INTERVAL);
         assertThat(directory.endpointOf(FAR)).contains("https://one.example.com");
+    }
+
+    @Test
+    void noticesASecondRegionWithoutAnEndpoint() {
+        catalogue.hasSecond = false;
+        assertThat(directory.hasSeveralRegions()).isFalse();
+        catalogue.hasSecond = true;
+        assertThat(directory.hasSeveralRegions()).as("cached").isFalse();
+        pass(GrpcRegionDirectory.REFRESH_INTERVAL);
+        assertThat(directory.hasSeveralRegions()).isTrue();
     }
 }

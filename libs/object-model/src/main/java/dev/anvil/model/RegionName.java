@@ -6,6 +6,9 @@ import java.util.regex.Pattern;
 public record RegionName(String value) {
     private static final Pattern PATTERN = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
+    /** The region of an installation whose operator has not named one. It is the default of S3 and its clients too. */
+    public static final RegionName DEFAULT = new RegionName("us-east-1");
+
     public RegionName {
         if (!isValid(value)) {
             throw new IllegalArgumentException("invalid region name: '" + value

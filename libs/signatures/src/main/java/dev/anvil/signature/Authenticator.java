@@ -26,12 +26,14 @@ public final class Authenticator<O> {
 
     private final AccessKeyLookup<O> keys;
     private final RegionName region;
+    private final AnyRegionSetting anyRegion;
     private final SigV2Setting sigV2;
     private final InstantSource clock;
 
-    public Authenticator(AccessKeyLookup<O> keys, RegionName region, SigV2Setting sigV2, InstantSource clock) {
+    public Authenticator(AccessKeyLookup<O> keys, RegionName region, AnyRegionSetting anyRegion, SigV2Setting sigV2, InstantSource clock) {
         this.keys = keys;
         this.region = region;
+        this.anyRegion = anyRegion;
         this.sigV2 = sigV2;
         this.clock = clock;
     }
@@ -40,9 +42,9 @@ public final class Authenticator<O> {
         return authenticate(request, region);
     }
 
-    /** @param region the region that the client signed for, which differs for forwarded requests */
+    /** @param region the region that the signature is expected to name, which differs for forwarded requests */
     public AuthenticatedRequest<O> authenticate(SignedRequest request, RegionName region) {
-        CredentialScopeCheck scopeCheck = new CredentialScopeCheck(region);
+        CredentialScopeCheck scopeCheck = new CredentialScopeCheck(region, anyRegion);
         return switch (AuthenticationMechanism.of(request)) {
             case NONE -> anonymous(request);
             case SIGV4_HEADER ->
@@ -66,10 +68,7 @@ public final class Authenticator<O> {
         return end < 0 ? "" : authorization.substring(authorization.lastIndexOf('/', end - 1) + 1, end);
     }
 
-    /**
-     * Returns whether a signature in the header names no region. Clients of MinIO's administration API sign like this,
-     * and requests to S3 never do.
-     */
+    /** Returns whether a signature in the header names no region, as those for MinIO's administration API do. */
     public static boolean isSignedWithoutRegion(RequestHeaders headers) {
         return headers.first("authorization").orElse("").contains("//s3/" + CredentialScope.TERMINAL);
     }
@@ -84,7 +83,7 @@ public final class Authenticator<O> {
             throw new S3ErrorException(S3ErrorCode.UNSUPPORTED_SIGNATURE);
         }
         UnverifiedSignature signature = SigV4AuthorizationHeaderParser.parse(authorization(request), request.headers());
-        CredentialScopeCheck.checkDateAndTerminal(signature);
+        CredentialScopeCheck.checkForAnyService(signature);
         checkTime(request, signature);
         AccessKey<O> accessKey = findKey(signature.accessKeyId(), request);
         VerifiedKey key = verifySignature(request, signature, Hashes.sha256Hex(body), accessKey);

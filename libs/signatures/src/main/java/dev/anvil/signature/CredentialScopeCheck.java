@@ -4,13 +4,16 @@ import dev.anvil.model.RegionName;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 
-/** Verifies that a signature was made for this region, this service and the day of the request. */
-public record CredentialScopeCheck(RegionName region) {
+/** Verifies that a signature was made for an accepted region, this service and the day of the request. */
+public record CredentialScopeCheck(RegionName region, AnyRegionSetting anyRegion) {
     /** The element of the error response that contains the expected region. */
     public static final String REGION_ELEMENT = "Region";
 
     /** The service that clients sign for if the name of a bucket ends like that of a directory bucket. */
     private static final String S3_EXPRESS = "s3express";
+
+    /** Clients choose the region, and the cache of {@link SigningKey} keeps it. */
+    private static final int MAX_REGION_CHARACTERS = 64;
 
     void check(UnverifiedSignature signature) {
         CredentialScope scope = signature.scope();
@@ -22,17 +25,20 @@ public record CredentialScopeCheck(RegionName region) {
         if (!scope.service().equals(CredentialScope.SERVICE)) {
             throw error(signature, "incorrect service \"" + scope.service() + "\". This endpoint belongs to \"s3\".");
         }
-        if (!scope.region().equals(region.value())) {
+        if (!scope.region().equals(region.value()) && !anyRegion.isEnabled()) {
             throw error(signature, "the region '" + scope.region() + "' is wrong; expecting '" + region + "'")
                     .with(REGION_ELEMENT, region.value())
                     .withHeader("x-amz-bucket-region", region.value());
         }
-        checkDateAndTerminal(signature);
+        checkForAnyService(signature);
     }
 
     /** Verifies the parts that do not depend on the service. Global services accept signatures for any region. */
-    static void checkDateAndTerminal(UnverifiedSignature signature) {
+    static void checkForAnyService(UnverifiedSignature signature) {
         CredentialScope scope = signature.scope();
+        if (scope.region().length() > MAX_REGION_CHARACTERS) {
+            throw error(signature, "the region has more than " + MAX_REGION_CHARACTERS + " characters.");
+        }
         if (!scope.terminal().equals(CredentialScope.TERMINAL)) {
             throw error(
                     signature, "incorrect terminal \"" + scope.terminal() + "\". This endpoint uses \"aws4_request\".");

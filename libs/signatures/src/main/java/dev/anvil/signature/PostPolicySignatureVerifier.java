@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
 /** Verifies the signature of a form's policy, with signature version 4 or 2, and returns its signer. */
 public final class PostPolicySignatureVerifier<O> {
     private final AccessKeyLookup<O> keys;
+    private final AnyRegionSetting anyRegion;
     private final SigV2Setting sigV2;
 
-    public PostPolicySignatureVerifier(AccessKeyLookup<O> keys, SigV2Setting sigV2) {
+    public PostPolicySignatureVerifier(AccessKeyLookup<O> keys, AnyRegionSetting anyRegion, SigV2Setting sigV2) {
         this.keys = keys;
+        this.anyRegion = anyRegion;
         this.sigV2 = sigV2;
     }
 
@@ -28,7 +30,7 @@ public final class PostPolicySignatureVerifier<O> {
             return null;
         }
         return fields.containsKey("x-amz-signature") || fields.containsKey("x-amz-algorithm")
-                ? verifySigV4(policy, fields, new CredentialScopeCheck(region))
+                ? verifySigV4(policy, fields, new CredentialScopeCheck(region, anyRegion))
                 : verifySigV2(policy, fields);
     }
 

@@ -26,7 +26,7 @@ final class SigningKey {
         this.prototype = Hashes.mac("HmacSHA256", key);
     }
 
-    /** Only keys for S3 are kept, because region and service of other scopes are not verified. */
+    /** Only keys for S3 are kept, because other services are seldom called. */
     static SigningKey of(String secret, CredentialScope scope) {
         if (!scope.service().equals(CredentialScope.SERVICE)) {
             return derive(secret, scope);

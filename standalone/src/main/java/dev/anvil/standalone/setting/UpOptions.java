@@ -70,7 +70,7 @@ public final class UpOptions {
     @Option(
             names = "--region",
             paramLabel = "NAME",
-            description = "The name of the region (default: us-east-1). REGION")
+            description = "The name of the region (default: us-east-1, with which clients may name any region). REGION")
     @Nullable
     String region;
 

@@ -278,7 +278,7 @@ public record UpSettings(
     }
 
     private static RegionName region(Optional<SettingValueWithOrigin> setting) {
-        String name = setting.map(SettingValueWithOrigin::value).orElse("us-east-1");
+        String name = setting.map(SettingValueWithOrigin::value).orElse(RegionName.DEFAULT.value());
         try {
             return new RegionName(name);
         } catch (IllegalArgumentException _) {

@@ -58,9 +58,13 @@ final class ErrorChecks {
                 suite.client(suite.s3Endpoint(), new Suite.Keys("AKIAUNKNOWN000000000", "secret"), suite.region())) {
             assertRefused(() -> unknown.listBuckets(), 403, "InvalidAccessKeyId");
         }
-        try (S3Client wrongRegion = suite.client(suite.s3Endpoint(), suite.keys(), "mars-north-1")) {
-            assertRefused(
-                    () -> wrongRegion.listObjectsV2(b -> b.bucket("guarded")), 400, "AuthorizationHeaderMalformed");
+        try (S3Client otherRegion = suite.client(suite.s3Endpoint(), suite.keys(), "mars-north-1")) {
+            if (suite.region().equals("us-east-1")) {
+                assertThat(otherRegion.listObjectsV2(b -> b.bucket("guarded")).contents()).hasSize(1);
+            } else {
+                assertRefused(
+                    () -> otherRegion.listObjectsV2(b -> b.bucket("guarded")), 400, "AuthorizationHeaderMalformed");
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.s3.bucket;
 
+import dev.anvil.signature.AnyRegionSetting;
 import static dev.anvil.gateway.s3.S3OperationHandler.onAccount;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onNewBucket;
@@ -54,11 +55,11 @@ final class BucketOperations implements S3OperationProvider {
     private static final int MAX_BUCKETS = 10_000;
     private static final int BUCKETS_PER_CATALOGUE_PAGE = 1_000;
     private static final int MAX_DOCUMENT_BYTES = 64 * 1024;
-    private static final RegionName US_EAST_1 = new RegionName("us-east-1");
 
     private final BucketCatalogue buckets;
     private final BucketLookup lookup;
     private final RegionName region;
+    private final AnyRegionSetting anyRegion;
     private final CatalogueChangeListeners listeners;
     private final S3RequestAuthorizer access;
     private final RequestedAclResolver acls;
@@ -68,6 +69,7 @@ final class BucketOperations implements S3OperationProvider {
             BucketCatalogue buckets,
             BucketLookup lookup,
             RegionName region,
+            AnyRegionSetting anyRegion,
             CatalogueChangeListeners listeners,
             S3RequestAuthorizer access,
             RequestedAclResolver acls,
@@ -75,6 +77,7 @@ final class BucketOperations implements S3OperationProvider {
         this.buckets = buckets;
         this.lookup = lookup;
         this.region = region;
+        this.anyRegion = anyRegion;
         this.listeners = listeners;
         this.access = access;
         this.acls = acls;
@@ -155,10 +158,15 @@ final class BucketOperations implements S3OperationProvider {
         xml.close();
     }
 
-    /** Creates a bucket in this gateway's region. */
+    /** Creates a bucket in this gateway's region, also if the request may name another one. */
     private S3Response create(S3Request.OfNewBucket request) {
         S3RequestContext context = request.context();
         Map<BucketSetting, String> settings = readConfiguration(context);
+        String location = settings.getOrDefault(BucketSetting.LOCATION, region.value());
+        if (!location.equals(region.value())) {
+            requireAnyRegion(location);
+            settings.remove(BucketSetting.LOCATION);
+        }
         settings.putAll(settings(context));
         UnsupportedHeaderCheck.require(context.headers());
         try {
@@ -166,8 +174,9 @@ final class BucketOperations implements S3OperationProvider {
                     new NewBucket(request.name(), context.app().tenant().id(), region, BucketSetting.byName(settings)),
                     context.caller().description());
         } catch (ServiceFailure e) {
-            // In us-east-1, creating one's own bucket again succeeds, and older clients rely on it.
-            if (!e.is(RefusalReason.BUCKET_ALREADY_OWNED) || !region.equals(US_EAST_1)) {
+            // In us-east-1, creating one's own bucket again succeeds, and older clients rely on it. Clients that
+            // name another region rely on the error: Terraform would otherwise take over the existing bucket.
+            if (!e.is(RefusalReason.BUCKET_ALREADY_OWNED) || !location.equals(RegionName.DEFAULT.value())) {
                 throw e;
             }
             requireSameAcl(request.name(), settings);
@@ -176,6 +185,12 @@ final class BucketOperations implements S3OperationProvider {
         return S3Response.ok()
                 .header("Location", "/" + request.name())
                 .header("x-amz-bucket-arn", "arn:aws:s3:::" + request.name());
+    }
+
+    private void requireAnyRegion(String location) {
+        if (!anyRegion.isEnabled()) {
+            throw new S3ErrorException(S3ErrorCode.INVALID_LOCATION_CONSTRAINT).with("LocationConstraint", location);
+        }
     }
 
     /** Creating the bucket again must not change its access control list. */
@@ -214,23 +229,12 @@ final class BucketOperations implements S3OperationProvider {
 
     private Map<BucketSetting, String> settings(XmlElement configuration) {
         Map<BucketSetting, String> settings = new EnumMap<>(BucketSetting.class);
-        location(configuration).ifPresent(name -> settings.put(BucketSetting.LOCATION, name));
+        configuration.text("LocationConstraint").map(String::strip).filter(name -> !name.isEmpty()).ifPresent(name -> settings.put(BucketSetting.LOCATION, name));
         configuration
                 .child("Tags")
                 .flatMap(BucketTaggingXml::ofNewBucket)
                 .ifPresent(tags -> settings.put(BucketSetting.TAGGING, tags));
         return settings;
-    }
-
-    /** Returns the requested region, if any. */
-    private Optional<String> location(XmlElement configuration) {
-        Optional<String> constraint =
-                configuration.text("LocationConstraint").map(String::strip).filter(name -> !name.isEmpty());
-        if (constraint.filter(name -> !name.equals(region.value())).isPresent()) {
-            throw new S3ErrorException(S3ErrorCode.INVALID_LOCATION_CONSTRAINT)
-                    .with("LocationConstraint", constraint.get());
-        }
-        return constraint;
     }
 
     /**
@@ -268,7 +272,7 @@ final class BucketOperations implements S3OperationProvider {
     /** For us-east-1 the element is empty, unless the bucket was created with an explicit region. */
     private S3Response getLocation(S3Request.OfBucket request) {
         String bucketRegion = request.bucket().region().value();
-        boolean isDefault = bucketRegion.equals("us-east-1")
+        boolean isDefault = bucketRegion.equals(RegionName.DEFAULT.value())
                 && request.bucket().setting(BucketSetting.LOCATION).isEmpty();
         return S3Response.ok()
                 .xml(xml -> xml.openRoot("LocationConstraint")

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.s3.form;
 
+import dev.anvil.signature.AnyRegionSetting;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
 import dev.anvil.gateway.auth.AccessKeyResolver;
@@ -41,11 +42,12 @@ final class PostObjectOperation implements S3OperationProvider {
     /** The handler table is used lazily, because it contains this handler itself. */
     PostObjectOperation(
             AccessKeyResolver keys,
+            AnyRegionSetting anyRegion,
             SigV2Setting sigV2,
             S3RequestAuthorizer access,
             ObjectProvider<HandlerTable> handlers,
             BodyBufferPool blocks) {
-        this.signatures = new PostPolicySignatureVerifier<>(keys, sigV2);
+        this.signatures = new PostPolicySignatureVerifier<>(keys, anyRegion, sigV2);
         this.access = access;
         this.putHandler =
                 () -> handlers.getObject().find(S3Operation.PUT_OBJECT).orElseThrow();

@@ -1,5 +1,8 @@
 package dev.anvil.gateway.s3.bucket;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.anvil.model.RegionName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.memory.MemoryGateway;
@@ -72,6 +75,25 @@ final class BucketsTest {
     void refusesOtherRegionsAndInvalidDocuments() {
         assertThat(gateway.send("PUT", "/photos", location("mars-1")).code()).isEqualTo("InvalidLocationConstraint");
         assertThat(gateway.send("PUT", "/photos", "<nonsense").code()).isEqualTo("MalformedXML");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "eu-central-1", "EU"})
+    void defaultRegionAcceptsAnyLocationAndKeepsTheBucket(String location) {
+        try (MemoryGateway unnamed = new MemoryGateway(RegionName.DEFAULT)) {
+            assertThat(unnamed.send("PUT", "/photos", location(location)).status()).isEqualTo(200);
+            assertThat(unnamed.send("HEAD", "/photos").header("x-amz-bucket-region")).isEqualTo("us-east-1");
+            assertThat(unnamed.send("GET", "/photos?location").xml().text()).isEmpty();
+        }
+    }
+
+    @Test
+    void bucketCanBeCreatedAgainOnlyByRequestsForTheDefaultRegion() {
+        try (MemoryGateway unnamed = new MemoryGateway(RegionName.DEFAULT)) {
+            unnamed.send("PUT", "/photos");
+            assertThat(unnamed.send("PUT", "/photos").status()).isEqualTo(200);
+            assertThat(unnamed.send("PUT", "/photos", location("eu-central-1")).code()).isEqualTo("BucketAlreadyOwnedByYou");
+        }
     }
 
     @Test
