@@ -133,7 +133,9 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
     /** A session is valid only while the access key that requested it is enabled. */
     private Caller.App userSession(StsSession session, SessionState state) {
         Credential parent = Optional.ofNullable(session.parent())
-                .flatMap(credentials::find)
+                .flatMap(key -> credentials
+                        .find(key.accessKeyId())
+                        .filter(found -> found.app().toString().equals(key.user())))
                 .filter(Credential::enabled)
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.INVALID_TOKEN));
         CachedOwner cached = state.cached;
@@ -149,7 +151,9 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
                             user.arn(),
                             user.userId(),
                             user.root(),
-                            limitBySession(user.permissions(), state),
+                            state.sessionPolicies.isEmpty()
+                                    ? user.permissions()
+                                    : user.permissions().withUserSessionPolicies(state.sessionPolicies),
                             user.principal(),
                             user.tags(),
                             session));

@@ -2,6 +2,7 @@ package dev.anvil.gateway.auth;
 
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.model.AdminRole;
+import dev.anvil.model.AppId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * logged, because it contains the secret.
  *
  * @param accessKeyId "ASIA" and 16 characters
- * @param parent the access key id of the user that requested the session, or null for sessions of roles
+ * @param parent the access key that requested the session, or null for sessions of roles
  * @param roleId the role, or null for sessions of users
  * @param name the name of a role's session, or empty
  * @param policies JSON policies that limit the session; if there are several, one of them must allow an action
@@ -30,7 +31,7 @@ public record StsSession(
         String secret,
         Instant issued,
         Instant expires,
-        @Nullable String parent,
+        @Nullable Parent parent,
         @Nullable String roleId,
         String name,
         List<String> policies,
@@ -41,6 +42,17 @@ public record StsSession(
         String provider,
         List<Tag> claims,
         AdminRole adminRole) {
+    /**
+     * A permanent access key.
+     *
+     * @param user the id of its user, because another user can get the same access key id after a deletion
+     */
+    public record Parent(String accessKeyId, String user) {
+        public static Parent of(String accessKeyId, AppId user) {
+            return new Parent(accessKeyId, user.toString());
+        }
+    }
+
     public StsSession {
         // Tokens do not contain empty values.
         name = Objects.requireNonNullElse(name, "");
@@ -54,18 +66,23 @@ public record StsSession(
         adminRole = Objects.requireNonNullElse(adminRole, AdminRole.NONE);
     }
 
-    /** Returns a session with all permissions of a permanent access key. */
+    /** Returns a session with the permissions of a permanent access key, within the policies if there are any. */
     public static StsSession ofAccessKey(
-            String parent, String accessKeyId, String secret, Instant issued, Instant expires) {
+            Caller.App caller,
+            String accessKeyId,
+            String secret,
+            Instant issued,
+            Instant expires,
+            List<String> policies) {
         return new StsSession(
                 accessKeyId,
                 secret,
                 issued,
                 expires,
-                parent,
+                Parent.of(caller.accessKeyId(), caller.id()),
                 null,
                 "",
-                List.of(),
+                policies,
                 List.of(),
                 List.of(),
                 "",

@@ -1,13 +1,12 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.catalogue.RegionDirectory;
-import dev.anvil.signature.AnyRegionSetting;
 import dev.anvil.gateway.admission.AppRateLimiter;
 import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.MinRate;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.BodyBufferPool;
+import dev.anvil.gateway.catalogue.RegionDirectory;
 import dev.anvil.gateway.region.ForwardedRequestLimit;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -17,6 +16,7 @@ import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.trace.ConditionalOnTracing;
 import dev.anvil.runtime.trace.RequestTracer;
+import dev.anvil.signature.AnyRegionSetting;
 import dev.anvil.signature.Authenticator;
 import dev.anvil.signature.SigV2Setting;
 import io.micrometer.core.instrument.Gauge;
@@ -96,7 +96,11 @@ class HttpConfiguration {
 
     @Bean
     Authenticator<Caller.App> authenticator(
-            AccessKeyResolver keys, RegionName region, AnyRegionSetting anyRegion, SigV2Setting sigV2, InstantSource clock) {
+            AccessKeyResolver keys,
+            RegionName region,
+            AnyRegionSetting anyRegion,
+            SigV2Setting sigV2,
+            InstantSource clock) {
         return new Authenticator<>(keys, region, anyRegion, sigV2, clock);
     }
 

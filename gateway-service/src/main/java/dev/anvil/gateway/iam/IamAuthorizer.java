@@ -118,7 +118,7 @@ final class IamAuthorizer {
     void authorize(Caller.App caller, AwsQueryRequest request, IamResourceType resource) {
         if (isChange(request.action()) && isSessionOfUser(caller)) {
             throw AwsQueryException.accessDenied("User: " + caller.arn() + " is not authorized to perform: iam:"
-                    + request.action() + " with temporary credentials of GetSessionToken. Use an access key of"
+                    + request.action() + " with temporary credentials of a user. Use an access key of"
                     + " the user, or a role");
         }
         if (isChange(request.action()) && caller.permissions().accessKeyPolicy() != null) {

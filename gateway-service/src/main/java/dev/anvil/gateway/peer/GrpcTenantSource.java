@@ -27,6 +27,12 @@ final class GrpcTenantSource implements TenantSource {
     }
 
     @Override
+    public Optional<Tenant> findByAccountId(String accountId) {
+        return find(FindTenantsRequest.newBuilder().setAccountId(accountId).build()).stream()
+                .findFirst();
+    }
+
+    @Override
     public List<Tenant> findByEmail(String email) {
         return find(FindTenantsRequest.newBuilder().setEmail(email).build());
     }

@@ -75,7 +75,7 @@ public final class BranchCredentialIssuer {
         try {
             CredentialIssuer.IssuedCredentials issued = issuer.issue((accessKeyId, secret, now) -> {
                 StsSession parent = caller.session() == null
-                        ? StsSession.ofAccessKey(caller.accessKeyId(), accessKeyId, secret, now, expires)
+                        ? StsSession.ofAccessKey(caller, accessKeyId, secret, now, expires, List.of())
                         : caller.session();
                 List<String> policies =
                         new ArrayList<>(parent.policies().isEmpty() ? List.of(ALLOW_ALL) : parent.policies());

@@ -57,6 +57,10 @@ final class RoleSessionIssuer {
             throw AwsQueryException.accessDenied("User: " + caller.arn() + " is not authorized to perform: sts:"
                     + request.action() + " with an access key that has a policy of its own");
         }
+        if (caller.permissions().userSessionPolicy() != null) {
+            throw AwsQueryException.accessDenied("User: " + caller.arn() + " is not authorized to perform: sts:"
+                    + request.action() + " with temporary credentials of a user that a session policy limits");
+        }
         RoleSessionRequest requested = RoleSessionRequest.of(request);
         Role role = roles.findByArn(requested.roleArn())
                 .orElseThrow(() -> denied(caller.arn(), request.action(), requested.roleArn()));
@@ -211,7 +215,7 @@ final class RoleSessionIssuer {
             List<Tag> claims,
             AdminRole adminRole,
             Consumer<XmlWriter> additionalElements) {
-        List<String> limits = sessionPolicies(requested, role);
+        List<String> limits = requested.policies().documents(catalogue, role.tenant());
         CredentialIssuer.IssuedCredentials issued = credentials.issue((accessKeyId, secret, now) -> new StsSession(
                 accessKeyId,
                 secret,
@@ -247,24 +251,6 @@ final class RoleSessionIssuer {
             }
             additionalElements.accept(xml);
         };
-    }
-
-    private List<String> sessionPolicies(RoleSessionRequest requested, Role role) {
-        List<String> documents = new ArrayList<>();
-        requested.policy().ifPresent(documents::add);
-        for (String arn : requested.policyArns()) {
-            documents.add(catalogue
-                    .policy(role.tenant().id(), arn, "")
-                    .orElseThrow(() -> AwsQueryException.validation("Policy " + arn + " does not exist.")));
-        }
-        for (String document : documents) {
-            try {
-                var _ = Policy.ofIdentity("of the session", document);
-            } catch (MalformedPolicyException e) {
-                throw new AwsQueryException(400, "MalformedPolicyDocument", e.explanation());
-            }
-        }
-        return documents;
     }
 
     /** Logs the reason, because administrators otherwise cannot tell why a person cannot sign in. */

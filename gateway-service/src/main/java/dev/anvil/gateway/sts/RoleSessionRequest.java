@@ -16,16 +16,13 @@ record RoleSessionRequest(
         String roleArn,
         String name,
         Optional<Duration> duration,
-        Optional<String> policy,
-        List<String> policyArns,
+        SessionPolicies policies,
         List<Tag> tags,
         List<String> transitiveTags,
         String sourceIdentity) {
     static final Duration MIN_DURATION = Duration.ofMinutes(15);
 
     private static final Pattern NAME = Pattern.compile("[\\w+=,.@-]{2,64}");
-    private static final int MAX_POLICY_CHARACTERS = 2_048;
-    private static final int MAX_POLICY_ARNS = 10;
     private static final int MAX_TAGS = 50;
     private static final int MAX_TAG_KEY_CHARACTERS = 128;
     private static final int MAX_TAG_VALUE_CHARACTERS = 256;
@@ -33,11 +30,6 @@ record RoleSessionRequest(
     static RoleSessionRequest of(AwsQueryRequest request) {
         String name = request.required("RoleSessionName");
         requireName("roleSessionName", name);
-        Optional<String> policy = request.parameter("Policy");
-        if (policy.isPresent() && policy.get().length() > MAX_POLICY_CHARACTERS) {
-            throw AwsQueryException.validation(
-                    "The session policy has more than " + MAX_POLICY_CHARACTERS + " characters.");
-        }
         String sourceIdentity = request.parameter("SourceIdentity").orElse("");
         if (!sourceIdentity.isEmpty()) {
             requireName("sourceIdentity", sourceIdentity);
@@ -62,8 +54,7 @@ record RoleSessionRequest(
                 request.required("RoleArn"),
                 name,
                 duration(request),
-                policy,
-                members(request, "PolicyArns.member.", ".arn", MAX_POLICY_ARNS),
+                SessionPolicies.of(request),
                 tags,
                 members(request, "TransitiveTagKeys.member.", "", MAX_TAGS),
                 sourceIdentity);
@@ -89,7 +80,7 @@ record RoleSessionRequest(
         return duration;
     }
 
-    private static List<String> members(AwsQueryRequest request, String prefix, String suffix, int max) {
+    static List<String> members(AwsQueryRequest request, String prefix, String suffix, int max) {
         List<String> members = new ArrayList<>();
         for (int i = 1; request.parameter(prefix + i + suffix).isPresent(); i++) {
             members.add(request.required(prefix + i + suffix));

@@ -2,7 +2,6 @@ package dev.anvil.gateway.sts;
 
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.auth.StsSession;
 import dev.anvil.gateway.identityprovider.IdentityProviderRegistry;
 import dev.anvil.gateway.identityprovider.InvalidWebIdentityException;
 import dev.anvil.gateway.identityprovider.LdapIdentity;
@@ -14,7 +13,6 @@ import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
 import dev.anvil.s3.xml.XmlWriter;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,29 +32,25 @@ final class StsApi implements AwsQueryApi {
     /** MinIO's clients send them with the identity token, which is sufficient. */
     private static final Set<String> WITHOUT_EFFECT = Set.of("WebIdentityAccessToken", "WebIdentityRefreshToken");
 
-    private static final Duration DEFAULT_DURATION = Duration.ofHours(12);
-    private static final Duration MAX_DURATION = Duration.ofHours(36);
-    private static final Duration MAX_ROOT_DURATION = Duration.ofHours(1);
-
     private static final Pattern INVALID_NAME_CHARACTER = Pattern.compile("[^\\w+=,.@-]");
     private static final int MAX_NAME_CHARACTERS = 64;
 
     private static final Pattern ROLE_ARN = Pattern.compile("arn:aws:iam::((?:[0-9]{12})?):role/[\\x21-\\x7e]+");
 
     private final RoleSessionIssuer roles;
-    private final CredentialIssuer credentials;
+    private final UserSessionIssuer users;
     private final WebIdentityVerifier webIdentities;
     private final SignInRoleResolver signInRoles;
     private final IdentityProviderRegistry signInMethods;
 
     StsApi(
             RoleSessionIssuer roles,
-            CredentialIssuer credentials,
+            UserSessionIssuer users,
             WebIdentityVerifier webIdentities,
             SignInRoleResolver signInRoles,
             IdentityProviderRegistry signInMethods) {
         this.roles = roles;
-        this.credentials = credentials;
+        this.users = users;
         this.webIdentities = webIdentities;
         this.signInRoles = signInRoles;
         this.signInMethods = signInMethods;
@@ -100,8 +94,11 @@ final class StsApi implements AwsQueryApi {
             throw AwsQueryException.accessDenied("The request must be signed.");
         }
         return switch (request.action()) {
-            case "AssumeRole" -> roles.assume(caller, request);
-            case "GetSessionToken" -> sessionToken(caller, request);
+            case "AssumeRole" ->
+                users.isWithoutRole(caller, request)
+                        ? users.assumeWithoutRole(caller, request)
+                        : roles.assume(caller, request);
+            case "GetSessionToken" -> users.sessionToken(caller, request);
             default -> callerIdentity(caller);
         };
     }
@@ -110,18 +107,6 @@ final class StsApi implements AwsQueryApi {
         return xml -> xml.element("Arn", caller.arn())
                 .element("UserId", caller.userId())
                 .element("Account", caller.tenant().accountId());
-    }
-
-    private Consumer<XmlWriter> sessionToken(Caller.App caller, AwsQueryRequest request) {
-        if (caller.session() != null) {
-            throw AwsQueryException.accessDenied("Cannot call GetSessionToken with session credentials");
-        }
-        Duration duration = RoleSessionRequest.duration(
-                RoleSessionRequest.duration(request),
-                DEFAULT_DURATION,
-                caller.root() ? MAX_ROOT_DURATION : MAX_DURATION);
-        return credentials.issue((accessKeyId, secret, now) ->
-                StsSession.ofAccessKey(caller.accessKeyId(), accessKeyId, secret, now, now.plus(duration)))::writeTo;
     }
 
     private Consumer<XmlWriter> assumeRoleWithWebIdentity(AwsQueryRequest request) {

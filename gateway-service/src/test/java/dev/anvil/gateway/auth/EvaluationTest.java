@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -119,12 +120,31 @@ class EvaluationTest {
         }
     }
 
+    /** The columns are those of the test for access keys, with the session policy in the place of the key's. */
+    @ParameterizedTest
+    @CsvSource({
+        "+,   +,   ' ',           ALLOWED",
+        "+,   0,   ' ',           DENIED",
+        "+,   -,   ' ',           DENIED",
+        "' ', +,   ' ',           DENIED",
+        "' ', +,   arn:user/eve,  ALLOWED",
+        "+,   0,   arn:user/eve,  DENIED",
+        "' ', 0,   *,             DENIED",
+    })
+    void sessionPolicyOfAUserAlsoLimitsWhatABucketAllowsToTheUser(
+            String policy, String ofSession, String principal, AuthorizationDecision decision) {
+        Credential credential = credential(ACME, documents(policy, " "), null);
+        Caller session =
+                callers(credential, Objects.requireNonNull(document(ofSession))).getLast();
+        assertThat(read(session, bucket(allow(principal, ACME)))).isEqualTo(decision);
+    }
+
     /** Returns the user with this access key, and with temporary credentials that the key has requested. */
-    private static List<Caller.App> callers(Credential credential) {
+    private static List<Caller.App> callers(Credential credential, String... sessionPolicies) {
         SessionTokenCodec tokens =
                 new SessionTokenCodec(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account());
         AccessKeyResolver keys = new AccessKeyResolver(_ -> Optional.of(credential), _ -> Optional.empty(), tokens);
-        StsSession session = SessionTokenCodecTest.userSession(credential.clientId());
+        StsSession session = SessionTokenCodecTest.userSession(credential, sessionPolicies);
         return List.of(
                 keys.ownerOf(credential),
                 keys.find(session.accessKeyId(), tokens.issue(session).orElseThrow())

@@ -3,6 +3,7 @@ package dev.anvil.gateway.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.memory.LargeMemory;
 import dev.anvil.model.AdminRole;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -23,11 +24,12 @@ class SessionTokenCodecTest {
     }
 
     /** Returns a session that the user with this access key has requested. */
-    static StsSession userSession(String parent) {
-        return session(parent, null, List.of());
+    static StsSession userSession(Credential key, String... policies) {
+        return session(StsSession.Parent.of(key.clientId(), key.app()), null, List.of(policies));
     }
 
-    private static StsSession session(@Nullable String parent, @Nullable String roleId, List<String> policies) {
+    private static StsSession session(
+            StsSession.@Nullable Parent parent, @Nullable String roleId, List<String> policies) {
         return new StsSession(
                 "ASIA0000000000000000",
                 "secret",

@@ -11,6 +11,7 @@ import dev.anvil.api.v1.GetAccessTokenRequest;
 import dev.anvil.api.v1.ListBucketsRequest;
 import dev.anvil.gateway.auth.SessionTokenCodec;
 import dev.anvil.gateway.auth.StsSession;
+import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.memory.LargeMemory;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.model.AdminRole;
@@ -21,6 +22,7 @@ import io.grpc.stub.MetadataUtils;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,14 +36,15 @@ class TemporaryCredentialsTest {
         api.close();
     }
 
-    private static String sessionToken(AdminRole adminRole) {
+    private String sessionToken(AdminRole adminRole) {
+        Credential parent = Objects.requireNonNull(api.credentials.get(PARENT));
         Instant now = Instant.now();
         StsSession session = new StsSession(
                 "ASIATEMPORARY",
                 "temporary-secret",
                 now,
                 now.plusSeconds(900),
-                PARENT,
+                StsSession.Parent.of(PARENT, parent.app()),
                 null,
                 "",
                 List.of(),

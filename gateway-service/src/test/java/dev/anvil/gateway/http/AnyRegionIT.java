@@ -105,7 +105,9 @@ class AnyRegionIT {
         gateway.store().regions.put(new RegionName("far-1"), "");
         try (S3Client other = client("auto");
                 S3Client own = client("us-east-1")) {
-            assertThatThrownBy(other::listBuckets).isInstanceOf(S3Exception.class).hasMessageContaining("expecting 'us-east-1'");
+            assertThatThrownBy(other::listBuckets)
+                    .isInstanceOf(S3Exception.class)
+                    .hasMessageContaining("expecting 'us-east-1'");
             assertThat(own.listBuckets().buckets()).hasSize(1);
         }
         assertThat(postForm("auto", "auto").statusCode()).isEqualTo(400);
@@ -114,13 +116,19 @@ class AnyRegionIT {
     private static HttpResponse<String> postForm(String namedRegion, String signedRegion)
             throws IOException, InterruptedException {
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        String date = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC).format(now);
+        String date = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'")
+                .withZone(ZoneOffset.UTC)
+                .format(now);
         String day = date.substring(0, 8);
         Map<String, String> fields = Map.of(
-                "key", "form",
-                "x-amz-algorithm", "AWS4-HMAC-SHA256",
-                "x-amz-credential", KEY + "/" + day + "/" + namedRegion + "/s3/aws4_request",
-                "x-amz-date", date);
+                "key",
+                "form",
+                "x-amz-algorithm",
+                "AWS4-HMAC-SHA256",
+                "x-amz-credential",
+                KEY + "/" + day + "/" + namedRegion + "/s3/aws4_request",
+                "x-amz-date",
+                date);
         StringBuilder document =
                 new StringBuilder("{'expiration':'" + now.plusSeconds(60) + "','conditions':[{'bucket':'photos'}");
         fields.forEach((name, value) -> document.append(",{'%s':'%s'}".formatted(name, value)));

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -110,6 +111,31 @@ class QueryIT {
                             refusal -> assertThat(refusal.awsErrorDetails().errorCode())
                                     .isEqualTo("InvalidToken"));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DurationSeconds=3600",
+                "RoleSessionName=iceberg",
+                "RoleArn=arn:xxx:xxx:xxx:xxxx&RoleSessionName=anything&ExternalId=42&DurationSeconds=604800"
+            })
+    void clientsOfMinioGetASessionWithoutARole(String parameters) throws Exception {
+        HttpResponse<String> answer = signed("sts", SECRET, "Action=AssumeRole&Version=2011-06-15&" + parameters);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        assertThat(answer.body())
+                .contains(
+                        "<AssumeRoleResult>",
+                        "<SessionToken>",
+                        "<Arn>" + app.user().arn() + "</Arn>");
+    }
+
+    /** Tags would change the conditions in the policies of the user. */
+    @ParameterizedTest
+    @ValueSource(strings = {"Tags.member.1.Key=team&Tags.member.1.Value=red", "SourceIdentity=bob", "SessionPolicy=x"})
+    void sessionWithoutARoleRefusesWhatItWouldIgnore(String parameters) throws Exception {
+        assertThat(signed("sts", SECRET, "Action=AssumeRole&" + parameters).body())
+                .contains("<Code>ValidationError</Code>");
     }
 
     /** The session would have more permissions than intended. */

@@ -1,6 +1,5 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.gateway.memory.MemoryRegions;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.ListBucketsRequest;
 import dev.anvil.api.v1.ListBucketsResponse;
@@ -13,8 +12,11 @@ import dev.anvil.gateway.catalogue.CatalogueAvailability;
 import dev.anvil.gateway.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.catalogue.RegionDirectory;
 import dev.anvil.gateway.catalogue.RoleSource;
+import dev.anvil.gateway.catalogue.TenantSource;
 import dev.anvil.gateway.identityprovider.AccountOidcProviderSource;
 import dev.anvil.gateway.memory.KeptRequests;
+import dev.anvil.gateway.memory.MemoryRegions;
+import dev.anvil.gateway.memory.MemoryTenants;
 import dev.anvil.gateway.s3.Dispatcher;
 import dev.anvil.gateway.s3.HandlerTable;
 import dev.anvil.gateway.s3.RequestForwarder;
@@ -144,6 +146,11 @@ final class TestGateway implements AutoCloseable {
         @Bean
         RoleSource roleSource(MemoryStore store) {
             return store.roles;
+        }
+
+        @Bean
+        TenantSource tenants() {
+            return new MemoryTenants("globex");
         }
 
         @Bean

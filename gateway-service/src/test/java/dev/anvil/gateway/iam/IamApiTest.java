@@ -179,7 +179,7 @@ class IamApiTest {
                 "secret",
                 Instant.EPOCH,
                 Instant.parse("2100-01-01T00:00:00Z"),
-                "KEY",
+                StsSession.Parent.of("KEY", credential.app()),
                 null,
                 "",
                 List.of(),

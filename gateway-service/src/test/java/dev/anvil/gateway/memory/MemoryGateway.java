@@ -1,7 +1,5 @@
 package dev.anvil.gateway.memory;
 
-import java.util.HashMap;
-import dev.anvil.signature.AnyRegionSetting;
 import dev.anvil.blob.BlobIoFactory;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BufferPool;
@@ -66,6 +64,7 @@ import dev.anvil.s3.http.PercentDecoder;
 import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import dev.anvil.s3.xml.XmlWriter;
+import dev.anvil.signature.AnyRegionSetting;
 import dev.anvil.signature.PayloadSigningMode;
 import dev.anvil.signature.SigV2Setting;
 import io.micrometer.core.instrument.MeterRegistry;

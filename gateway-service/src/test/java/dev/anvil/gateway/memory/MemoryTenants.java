@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Tenants in memory by name. */
-final class MemoryTenants implements TenantSource {
+public final class MemoryTenants implements TenantSource {
     private final List<Tenant> tenants;
 
-    MemoryTenants(String... names) {
+    public MemoryTenants(String... names) {
         tenants = Arrays.stream(names)
                 .map(name -> MemoryGateway.app(name).tenant())
                 .toList();
@@ -20,6 +20,13 @@ final class MemoryTenants implements TenantSource {
     public Optional<Tenant> findByCanonicalId(String canonicalId) {
         return tenants.stream()
                 .filter(tenant -> tenant.canonicalId().equals(canonicalId))
+                .findFirst();
+    }
+
+    @Override
+    public Optional<Tenant> findByAccountId(String accountId) {
+        return tenants.stream()
+                .filter(tenant -> tenant.accountId().equals(accountId))
                 .findFirst();
     }
 

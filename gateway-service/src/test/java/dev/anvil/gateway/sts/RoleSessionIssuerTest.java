@@ -8,6 +8,7 @@ import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.CallerConditionKeys;
 import dev.anvil.gateway.auth.SessionTokenCodec;
+import dev.anvil.gateway.auth.StsSession;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.catalogue.Role;
@@ -167,6 +168,18 @@ class RoleSessionIssuerTest {
                 policy);
         assertRefused("AccessDenied", () -> assume(keys.ownerOf(limited), "trusting"));
         assertThat(assume(keys.ownerOf(EVE), "trusting").name()).isEqualTo("trusting/eve");
+    }
+
+    /** The session policy would not limit the session of the role either. */
+    @Test
+    void limitedSessionOfAUserCannotAssumeRoles() {
+        addRole("trusting", TRUSTED);
+        String policy = "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"*\",\"Resource\":\"*\"}}";
+        StsSession session =
+                StsSession.ofAccessKey(keys.ownerOf(EVE), "ASIA", "secret", NOW, NOW.plusSeconds(900), List.of(policy));
+        Caller.App limited =
+                keys.find("ASIA", tokens.issue(session).orElseThrow()).owner();
+        assertRefused("AccessDenied", () -> assume(limited, "trusting"));
     }
 
     @Test

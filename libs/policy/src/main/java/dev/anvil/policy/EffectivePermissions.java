@@ -2,24 +2,29 @@ package dev.anvil.policy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The permissions of a user, a role or a session.
  *
  * @param identityPolicy the union of its identity-based policies
- * @param limits each of them must allow an action as well: the permissions boundary and the session policies
+ * @param limits each of them must allow an action as well: the permissions boundary and the policies of a role's
+ * session
  * @param accessKeyPolicy the policy of the access key, or null if it has none. In contrast to the limits, it must also
  * allow what the policy or access control list of a resource grants to exactly this user
+ * @param userSessionPolicy the session policies of a user's session, or null. They apply like the policy of the access
+ * key, because policies of resources cannot tell such a session from its user
  */
 public record EffectivePermissions(
         Policy identityPolicy,
         List<Policy> limits,
-        @Nullable Policy accessKeyPolicy) {
-    public static final EffectivePermissions NONE = new EffectivePermissions(Policy.NONE, List.of(), null);
+        @Nullable Policy accessKeyPolicy,
+        @Nullable Policy userSessionPolicy) {
+    public static final EffectivePermissions NONE = new EffectivePermissions(Policy.NONE, List.of(), null, null);
 
     /** The permissions of the root user in its account. */
-    public static final EffectivePermissions ROOT = new EffectivePermissions(Policy.ALL, List.of(), null);
+    public static final EffectivePermissions ROOT = new EffectivePermissions(Policy.ALL, List.of(), null, null);
 
     private static final PolicyResult WITHIN_LIMITS = new PolicyResult(
             PolicyDecision.ALLOWED, DecisionReason.of("the permissions boundary and session policies"));
@@ -29,24 +34,29 @@ public record EffectivePermissions(
     }
 
     public static EffectivePermissions of(List<Policy> policies) {
-        return new EffectivePermissions(Policy.union(policies), List.of(), null);
+        return new EffectivePermissions(Policy.union(policies), List.of(), null, null);
     }
 
     /** Returns the permissions that are also allowed by the union of these policies. */
     public EffectivePermissions limitedBy(List<Policy> policies) {
         List<Policy> all = new ArrayList<>(limits);
         all.add(Policy.union(policies));
-        return new EffectivePermissions(identityPolicy, all, accessKeyPolicy);
+        return new EffectivePermissions(identityPolicy, all, accessKeyPolicy, userSessionPolicy);
     }
 
     /** Returns the permissions of an access key that has a policy of its own. */
     public EffectivePermissions withAccessKeyPolicy(Policy policy) {
-        return new EffectivePermissions(identityPolicy, limits, policy);
+        return new EffectivePermissions(identityPolicy, limits, policy, userSessionPolicy);
+    }
+
+    /** Returns the permissions of a user's session. One of its policies must allow each action. */
+    public EffectivePermissions withUserSessionPolicies(List<Policy> policies) {
+        return new EffectivePermissions(identityPolicy, limits, accessKeyPolicy, Policy.union(policies));
     }
 
     /**
-     * Returns ALLOWED, NO_MATCH or DENIED. What the policy of the access key does not allow is DENIED, because no other
-     * policy can allow it.
+     * Returns ALLOWED, NO_MATCH or DENIED. What the policy of the access key or of a user's session does not
+     * allow is DENIED, because no other policy can allow it.
      */
     public PolicyResult evaluate(PolicyRequest request) {
         if (accessKeyPolicy != null) {
@@ -58,6 +68,15 @@ public record EffectivePermissions(
                 return PolicyResult.OUTSIDE_ACCESS_KEY_POLICY;
             }
         }
+        if (userSessionPolicy != null) {
+            PolicyResult ofSession = userSessionPolicy.evaluate(request);
+            if (ofSession.decision() == PolicyDecision.DENIED) {
+                return ofSession;
+            }
+            if (ofSession.decision() == PolicyDecision.NO_MATCH) {
+                return PolicyResult.OUTSIDE_SESSION_POLICY;
+            }
+        }
         PolicyResult granted = identityPolicy.evaluate(request);
         if (granted.decision() == PolicyDecision.DENIED || limits.isEmpty()) {
             return granted;
@@ -66,6 +85,12 @@ public record EffectivePermissions(
         boolean limitApplies = limited.decision() == PolicyDecision.DENIED
                 || limited.decision() == PolicyDecision.NO_MATCH && granted.decision() != PolicyDecision.NO_MATCH;
         return limitApplies ? limited : granted;
+    }
+
+    /** Returns whether one of the policies has a statement that denies the request. */
+    public boolean denyExplicitly(PolicyRequest request) {
+        return Stream.concat(Stream.of(identityPolicy), allLimits())
+                .anyMatch(policy -> policy.decide(request) == PolicyDecision.DENIED);
     }
 
     /** Returns whether the limits allow what another policy, such as that of a bucket, has granted. */
@@ -89,7 +114,9 @@ public record EffectivePermissions(
 
     /** Returns whether the decision can depend on the tags of the object or of the request. */
     public boolean dependsOnTags() {
-        if (identityPolicy.dependsOnTags() || (accessKeyPolicy != null && accessKeyPolicy.dependsOnTags())) {
+        if (identityPolicy.dependsOnTags()
+                || (accessKeyPolicy != null && accessKeyPolicy.dependsOnTags())
+                || (userSessionPolicy != null && userSessionPolicy.dependsOnTags())) {
             return true;
         }
         for (Policy limit : limits) {
@@ -115,7 +142,12 @@ public record EffectivePermissions(
     }
 
     private boolean limitsCover(Policy other) {
-        return limits.stream().allMatch(limit -> PolicySupersetCheck.covers(limit, other))
-                && (accessKeyPolicy == null || PolicySupersetCheck.covers(accessKeyPolicy, other));
+        return allLimits().allMatch(limit -> PolicySupersetCheck.covers(limit, other));
+    }
+
+    private Stream<Policy> allLimits() {
+        return Stream.concat(
+                limits.stream(),
+                Stream.concat(Stream.ofNullable(accessKeyPolicy), Stream.ofNullable(userSessionPolicy)));
     }
 }

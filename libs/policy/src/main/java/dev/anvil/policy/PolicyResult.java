@@ -11,4 +11,7 @@ public record PolicyResult(PolicyDecision decision, DecisionReason reason) {
 
     static final PolicyResult OUTSIDE_ACCESS_KEY_POLICY = new PolicyResult(
             PolicyDecision.DENIED, DecisionReason.of("the policy of the access key does not allow it"));
+
+    static final PolicyResult OUTSIDE_SESSION_POLICY =
+            new PolicyResult(PolicyDecision.DENIED, DecisionReason.of("the session policy does not allow it"));
 }

@@ -30,7 +30,12 @@ public final class Authenticator<O> {
     private final SigV2Setting sigV2;
     private final InstantSource clock;
 
-    public Authenticator(AccessKeyLookup<O> keys, RegionName region, AnyRegionSetting anyRegion, SigV2Setting sigV2, InstantSource clock) {
+    public Authenticator(
+            AccessKeyLookup<O> keys,
+            RegionName region,
+            AnyRegionSetting anyRegion,
+            SigV2Setting sigV2,
+            InstantSource clock) {
         this.keys = keys;
         this.region = region;
         this.anyRegion = anyRegion;

@@ -28,7 +28,8 @@ final class Example {
     }
 
     static Authenticator<String> authenticatorAt(Instant now, SigV2Setting sigV2) {
-        return new Authenticator<>(Example::find, new RegionName("us-east-1"), () -> false, sigV2, InstantSource.fixed(now));
+        return new Authenticator<>(
+                Example::find, new RegionName("us-east-1"), () -> false, sigV2, InstantSource.fixed(now));
     }
 
     private static AccessKey<String> find(String accessKeyId, @Nullable String token) {

@@ -94,9 +94,13 @@ final class TenantCatalogueService extends UnaryGrpcService {
                         .findByCanonicalId(PostgresTextValidator.of("the canonical id", request.getCanonicalId()))
                         .stream()
                         .toList();
+            case ACCOUNT_ID ->
+                tenants.findByAccountId(read(request.getAccountId(), AccountId::new)).stream()
+                        .toList();
             case EMAIL -> tenants.findByEmail(PostgresTextValidator.of("the e-mail address", request.getEmail()));
             case BY_NOT_SET ->
-                throw ServiceFailure.invalid("give the canonical id or the e-mail address of the tenant");
+                throw ServiceFailure.invalid(
+                        "give the canonical id, the account id or the e-mail address of the tenant");
         };
         ListTenantsResponse.Builder response = ListTenantsResponse.newBuilder();
         found.forEach(tenant -> response.addTenants(toProto(tenant)));

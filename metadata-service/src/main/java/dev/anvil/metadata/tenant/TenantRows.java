@@ -13,6 +13,8 @@ interface TenantRows extends Repository<TenantRow, UUID> {
 
     Optional<TenantRow> findByCanonicalId(String canonicalId);
 
+    Optional<TenantRow> findByAccountId(String accountId);
+
     List<TenantRow> findByEmailIgnoreCase(String email, Limit limit);
 
     List<TenantRow> findByNameGreaterThanOrderByName(String after, Limit limit);

@@ -85,6 +85,10 @@ public final class TenantStore {
         return rows.findByCanonicalId(canonicalId).map(TenantRow::toTenant);
     }
 
+    public Optional<TenantDetails> findByAccountId(AccountId accountId) {
+        return rows.findByAccountId(accountId.value()).map(TenantRow::toTenant);
+    }
+
     /** Returns at most two, which is enough to tell whether the address is unique. */
     public List<TenantDetails> findByEmail(String email) {
         return email.isBlank()

@@ -14,6 +14,7 @@ import dev.anvil.metadata.v1.CreateAppRequest;
 import dev.anvil.metadata.v1.CreateBucketRequest;
 import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.Credential;
+import dev.anvil.metadata.v1.FindTenantsRequest;
 import dev.anvil.metadata.v1.IamRequest;
 import dev.anvil.metadata.v1.IamResponse;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
@@ -53,6 +54,21 @@ class IamIT {
             .createTenant(CreateTenantRequest.newBuilder()
                     .setName(RunningService.fresh("account"))
                     .build());
+
+    /** Gateways tell the ARN of a missing role from a placeholder in this way. */
+    @Test
+    void tenantIsFoundByItsAccountId() {
+        var tenants = TenantCatalogueGrpc.newBlockingStub(service.channel());
+        FindTenantsRequest.Builder request = FindTenantsRequest.newBuilder();
+        assertThat(tenants.findTenants(
+                                request.setAccountId(account.getAccountId()).build())
+                        .getTenantsList())
+                .extracting(Tenant::getName)
+                .containsExactly(account.getName());
+        assertThat(tenants.findTenants(request.setAccountId("000000000000").build())
+                        .getTenantsList())
+                .isEmpty();
+    }
 
     @Test
     void credentialContainsAllPoliciesOfTheUser() {

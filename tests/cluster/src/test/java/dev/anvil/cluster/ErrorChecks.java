@@ -60,10 +60,11 @@ final class ErrorChecks {
         }
         try (S3Client otherRegion = suite.client(suite.s3Endpoint(), suite.keys(), "mars-north-1")) {
             if (suite.region().equals("us-east-1")) {
-                assertThat(otherRegion.listObjectsV2(b -> b.bucket("guarded")).contents()).hasSize(1);
+                assertThat(otherRegion.listObjectsV2(b -> b.bucket("guarded")).contents())
+                        .hasSize(1);
             } else {
                 assertRefused(
-                    () -> otherRegion.listObjectsV2(b -> b.bucket("guarded")), 400, "AuthorizationHeaderMalformed");
+                        () -> otherRegion.listObjectsV2(b -> b.bucket("guarded")), 400, "AuthorizationHeaderMalformed");
             }
         }
     }

@@ -49,11 +49,14 @@ final class IdentityChecks {
                     .role()
                     .arn();
             try (S3Client user = client(keys.provider());
-                    S3Client session = client(assume(role))) {
+                    S3Client session = client(assume(suite.keys(), role));
+                    S3Client ofUser = client(assume(keys, "arn:aws:iam::000000000000:role/placeholder"))) {
                 for (int i = 0; i < ROUNDS; i++) {
                     assertThat(read(user)).isEqualTo("AccessDenied");
+                    assertThat(read(ofUser)).isEqualTo("AccessDenied");
                     iam.putUserPolicy(b -> b.userName(NAME).policyName("p").policyDocument(POLICY));
                     assertThat(read(user)).isEqualTo("a");
+                    assertThat(read(ofUser)).isEqualTo("a");
                     iam.deleteUserPolicy(b -> b.userName(NAME).policyName("p"));
 
                     assertThat(read(session)).isEqualTo("AccessDenied");
@@ -63,6 +66,7 @@ final class IdentityChecks {
                 }
                 iam.deleteAccessKey(b -> b.userName(NAME).accessKeyId(keys.id()));
                 assertThat(read(user)).isEqualTo("InvalidAccessKeyId");
+                assertThat(read(ofUser)).isEqualTo("InvalidToken");
                 iam.deleteRole(b -> b.roleName(NAME));
                 assertThat(read(session)).isEqualTo("InvalidToken");
             }
@@ -72,11 +76,11 @@ final class IdentityChecks {
         }
     }
 
-    private AwsCredentialsProvider assume(String role) {
+    private AwsCredentialsProvider assume(Suite.Keys keys, String role) {
         try (StsClient sts = StsClient.builder()
                 .endpointOverride(suite.s3Endpoint())
                 .region(Region.of(suite.region()))
-                .credentialsProvider(suite.keys().provider())
+                .credentialsProvider(keys.provider())
                 .httpClientBuilder(UrlConnectionHttpClient.builder())
                 .build()) {
             Credentials credentials =

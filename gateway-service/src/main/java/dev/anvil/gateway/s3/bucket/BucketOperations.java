@@ -1,6 +1,5 @@
 package dev.anvil.gateway.s3.bucket;
 
-import dev.anvil.signature.AnyRegionSetting;
 import static dev.anvil.gateway.s3.S3OperationHandler.onAccount;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onNewBucket;
@@ -40,6 +39,7 @@ import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
 import dev.anvil.s3.xml.XmlWriter;
+import dev.anvil.signature.AnyRegionSetting;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -229,7 +229,11 @@ final class BucketOperations implements S3OperationProvider {
 
     private Map<BucketSetting, String> settings(XmlElement configuration) {
         Map<BucketSetting, String> settings = new EnumMap<>(BucketSetting.class);
-        configuration.text("LocationConstraint").map(String::strip).filter(name -> !name.isEmpty()).ifPresent(name -> settings.put(BucketSetting.LOCATION, name));
+        configuration
+                .text("LocationConstraint")
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .ifPresent(name -> settings.put(BucketSetting.LOCATION, name));
         configuration
                 .child("Tags")
                 .flatMap(BucketTaggingXml::ofNewBucket)

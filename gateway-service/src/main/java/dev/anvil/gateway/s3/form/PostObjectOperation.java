@@ -1,6 +1,5 @@
 package dev.anvil.gateway.s3.form;
 
-import dev.anvil.signature.AnyRegionSetting;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
 import dev.anvil.gateway.auth.AccessKeyResolver;
@@ -17,6 +16,7 @@ import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
+import dev.anvil.signature.AnyRegionSetting;
 import dev.anvil.signature.PostPolicySignatureVerifier;
 import dev.anvil.signature.SigV2Setting;
 import java.io.IOException;

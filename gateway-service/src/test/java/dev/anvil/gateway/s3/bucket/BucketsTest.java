@@ -1,18 +1,18 @@
 package dev.anvil.gateway.s3.bucket;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.anvil.model.RegionName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.model.RegionName;
 import dev.anvil.s3.xml.XmlElement;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class BucketsTest {
     private final MemoryGateway gateway = new MemoryGateway();
@@ -81,8 +81,10 @@ final class BucketsTest {
     @ValueSource(strings = {"auto", "eu-central-1", "EU"})
     void defaultRegionAcceptsAnyLocationAndKeepsTheBucket(String location) {
         try (MemoryGateway unnamed = new MemoryGateway(RegionName.DEFAULT)) {
-            assertThat(unnamed.send("PUT", "/photos", location(location)).status()).isEqualTo(200);
-            assertThat(unnamed.send("HEAD", "/photos").header("x-amz-bucket-region")).isEqualTo("us-east-1");
+            assertThat(unnamed.send("PUT", "/photos", location(location)).status())
+                    .isEqualTo(200);
+            assertThat(unnamed.send("HEAD", "/photos").header("x-amz-bucket-region"))
+                    .isEqualTo("us-east-1");
             assertThat(unnamed.send("GET", "/photos?location").xml().text()).isEmpty();
         }
     }
@@ -92,7 +94,8 @@ final class BucketsTest {
         try (MemoryGateway unnamed = new MemoryGateway(RegionName.DEFAULT)) {
             unnamed.send("PUT", "/photos");
             assertThat(unnamed.send("PUT", "/photos").status()).isEqualTo(200);
-            assertThat(unnamed.send("PUT", "/photos", location("eu-central-1")).code()).isEqualTo("BucketAlreadyOwnedByYou");
+            assertThat(unnamed.send("PUT", "/photos", location("eu-central-1")).code())
+                    .isEqualTo("BucketAlreadyOwnedByYou");
         }
     }
 
