@@ -61,6 +61,7 @@
     <module>console-service</module>
     <module>standalone</module>
     <module>anvil-testcontainers</module>
+    <module>tests/applications</module>
     <module>tests/architecture</module>
     <module>tests/benchmarks</module>
     <module>tests/cluster</module>
