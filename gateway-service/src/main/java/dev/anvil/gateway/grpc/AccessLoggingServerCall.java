@@ -16,6 +16,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -125,7 +126,8 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
                     null,
                     GrpcAccessLogFields.field(request, "bucket_name"),
                     GrpcAccessLogFields.field(request, "object_key") + GrpcAccessLogFields.field(request, "prefix"),
-                    Objects.requireNonNullElse(status.getDescription(), "")));
+                    Objects.requireNonNullElse(status.getDescription(), ""),
+                    List.of()));
         }
     }
 

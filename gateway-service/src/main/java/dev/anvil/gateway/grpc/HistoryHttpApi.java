@@ -12,7 +12,6 @@ import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.ServiceFailureToS3ErrorConverter;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.model.BucketName;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -64,7 +63,6 @@ final class HistoryHttpApi implements S3OperationProvider {
             throw invalid(name + " must be sent to the path " + (bucket == null ? "of a bucket." : "/."));
         }
         Message request = parse(method, context.body().readFully(MAX_REQUEST_BYTES), bucket);
-        UnsupportedHeaderCheck.require(context.headers());
         try {
             return S3Response.ok()
                     .header("Content-Type", "application/json")

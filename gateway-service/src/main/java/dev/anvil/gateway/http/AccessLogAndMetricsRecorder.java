@@ -2,8 +2,10 @@ package dev.anvil.gateway.http;
 
 import dev.anvil.gateway.accesslog.ConsoleRequestFilter;
 import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
+import dev.anvil.gateway.accesslog.IgnoredHeaders;
 import dev.anvil.gateway.accesslog.RecentRequestRecorder;
 import dev.anvil.gateway.accesslog.TransferredBytesMetrics;
+import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.s3.logging.AccessLogCollector;
 import dev.anvil.model.RequestDurationHistogram;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -24,6 +26,7 @@ final class AccessLogAndMetricsRecorder {
 
     private final MeterRegistry meters;
     private final TransferredBytesMetrics traffic;
+    private final IgnoredHeaders ignoredHeaders;
     private final AccessLogCollector bucketLogs;
     private final RecentRequestRecorder recent;
 
@@ -37,6 +40,7 @@ final class AccessLogAndMetricsRecorder {
         this.bucketLogs = bucketLogs;
         this.meters = meters;
         this.traffic = new TransferredBytesMetrics(meters, "anvil.s3.received", "anvil.s3.sent");
+        this.ignoredHeaders = new IgnoredHeaders(meters);
     }
 
     void record(HttpRequestState state, HttpServletRequest request, int status) {
@@ -58,6 +62,7 @@ final class AccessLogAndMetricsRecorder {
                     .record(nanosToFirstByte, TimeUnit.NANOSECONDS);
         }
         traffic.count(operation, receivedBytes, sentBytes);
+        ignoredHeaders.count(state.ignoredHeaders(status), state.caller().orElse(null) instanceof Caller.App);
         GatewayAccessLogEntry entry = new GatewayAccessLogEntry(
                 state.id(),
                 state.client(),

@@ -2,6 +2,7 @@ package dev.anvil.gateway.http;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
+import dev.anvil.gateway.accesslog.IgnoredHeaders;
 import dev.anvil.gateway.accesslog.RecentRequest;
 import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.SlowTransferDetector;
@@ -11,6 +12,7 @@ import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.S3Response.Header;
+import dev.anvil.s3.http.Method;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -121,6 +123,15 @@ final class HttpRequestState implements AutoCloseable {
         return target != null || request != null;
     }
 
+    /** Returns no names for a request that has failed, because its handler may not have read all headers. */
+    List<String> ignoredHeaders(int status) {
+        if (request == null || status >= 300) {
+            return List.of();
+        }
+        Method method = request.context().operation().method();
+        return IgnoredHeaders.of(request.context().headers(), method == Method.GET || method == Method.HEAD);
+    }
+
     RecentRequest describe(GatewayAccessLogEntry entry) {
         return switch (request) {
             case S3Request.OfObject object ->
@@ -137,12 +148,14 @@ final class HttpRequestState implements AutoCloseable {
                         null,
                         target == null ? "" : target.bucket(),
                         target == null ? "" : target.key(),
-                        errorMessage);
+                        errorMessage,
+                        ignoredHeaders(entry.status()));
         };
     }
 
     private RecentRequest describe(GatewayAccessLogEntry entry, Bucket bucket, String key) {
-        return new RecentRequest(entry, caller, bucket, bucket.name().value(), key, errorMessage);
+        return new RecentRequest(
+                entry, caller, bucket, bucket.name().value(), key, errorMessage, ignoredHeaders(entry.status()));
     }
 
     Optional<S3Request> request() {

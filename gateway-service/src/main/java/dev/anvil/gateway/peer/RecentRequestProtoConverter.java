@@ -37,6 +37,7 @@ final class RecentRequestProtoConverter {
                 .setErrorCode(known(entry.code()))
                 // Messages about invalid requests can quote their headers.
                 .setErrorMessage(entry.status() == 403 || entry.status() >= 500 ? cut(request.message(), MAX_TEXT) : "")
+                .addAllIgnoredHeaders(request.ignoredHeaders())
                 .setDurationMicros(TimeUnit.NANOSECONDS.toMicros(entry.nanos()));
         Bucket bucket = request.bucket();
         TenantId tenant = bucket == null ? null : bucket.tenant();

@@ -51,6 +51,7 @@ public final class Dispatcher {
         ExpectedBucketOwnerCheck.require(request);
         Optional<S3Response> forwarded = forward(request);
         if (forwarded.isPresent()) {
+            context.headers().markAllRead();
             return forwarded.get();
         }
         gates.forEach(gate -> gate.check(request));

@@ -56,7 +56,7 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
             return valuesOf(requestTags(), key.substring(REQUEST_TAG.length()));
         }
         if (name.startsWith(HEADER)) {
-            return context.headers().all(name.substring("s3:".length()));
+            return header(name.substring("s3:".length()));
         }
         return switch (name) {
             case "aws:referer" -> context.headers().all("referer");
@@ -69,7 +69,7 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
             case "s3:signatureversion" -> signatureVersion();
             case "s3:authtype" -> authType();
             case "s3:object-lock-mode", "s3:object-lock-legal-hold", "s3:object-lock-retain-until-date" ->
-                context.headers().all(LOCK_HEADERS.getOrDefault(name, name));
+                header(LOCK_HEADERS.getOrDefault(name, name));
             default ->
                 new ConnectionConditionKeys(
                                 context.origin().clientAddress(),
@@ -78,6 +78,21 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
                         .and(new CallerConditionKeys(context.caller()))
                         .of(key);
         };
+    }
+
+    /**
+     * A header that the operation ignores must not satisfy a condition. Otherwise a request could name permitted tags
+     * in a header and store others from its document, or name a permitted source and upload any content.
+     */
+    private List<String> header(String name) {
+        boolean ignored = switch (context.operation()) {
+            case PUT_OBJECT_TAGGING -> name.equals("x-amz-tagging");
+            case PUT_OBJECT_RETENTION, PUT_OBJECT_LEGAL_HOLD -> name.startsWith("x-amz-object-lock-");
+            case PUT_OBJECT, CREATE_MULTIPART_UPLOAD ->
+                name.startsWith("x-amz-copy-source") || name.equals("x-amz-metadata-directive");
+            default -> false;
+        };
+        return ignored ? List.of() : context.headers().all(name);
     }
 
     private List<String> parameter(String name) {
@@ -104,7 +119,7 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
 
     /** Malformed tags are ignored here and refused by the handler. */
     private Stream<Tag> requestTags() {
-        return context.headers().all("x-amz-tagging").stream()
+        return header("x-amz-tagging").stream()
                 .flatMap(field -> QueryParameters.parse(field).all().stream())
                 .map(pair -> new Tag(pair.name(), pair.value()));
     }

@@ -9,6 +9,7 @@ import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.RequestHeaders;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,6 +26,12 @@ final class RepeatedHeaderCheckTest {
     @ValueSource(strings = {"x-amz-meta-colour", "x-amz-object-attributes", "accept"})
     void acceptsListsAndOtherHeaders(String name) {
         assertThatCode(() -> RepeatedHeaderCheck.require(twice(name))).doesNotThrowAnyException();
+    }
+
+    @Test
+    void acceptsTheSameValueTwice() {
+        RequestHeaders headers = RequestHeaders.of(Map.of("x-amz-acl", List.of("private", "private")));
+        assertThatCode(() -> RepeatedHeaderCheck.require(headers)).doesNotThrowAnyException();
     }
 
     private static RequestHeaders twice(String name) {

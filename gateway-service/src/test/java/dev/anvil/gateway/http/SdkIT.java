@@ -2,6 +2,7 @@ package dev.anvil.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.gateway.catalogue.Credential;
 import java.io.ByteArrayInputStream;
@@ -203,6 +204,22 @@ class SdkIT {
                         () -> s3.getObject(request -> request.bucket("photos").key("nothing")))
                 .isInstanceOf(NoSuchKeyException.class);
         assertRefused(() -> s3.getBucketWebsite(request -> request.bucket("photos")), 501, "NotImplemented");
+    }
+
+    @Test
+    void countsTheHeadersThatItIgnores() {
+        s3.putObject(
+                request -> request.bucket("photos")
+                        .key("with-headers")
+                        .metadata(Map.of("colour", "blue"))
+                        .overrideConfiguration(override -> override.putHeader("x-amz-api-version", "2006-03-01")),
+                RequestBody.fromString("x"));
+        // The gateway counts after it has sent the response.
+        await().untilAsserted(() -> assertThat(
+                        gateway.meters().find("anvil.s3.ignored.headers").counters())
+                .extracting(counter -> counter.getId().getTag("header"))
+                .contains("x-amz-api-version")
+                .isSubsetOf("x-amz-api-version", "x-amz-te", "other"));
     }
 
     @Test

@@ -111,6 +111,7 @@ public final class MemoryGateway implements AutoCloseable {
     public final ContentWriter writer;
 
     private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+    private RequestHeaders lastHeaders = RequestHeaders.of(Map.of());
     private Runnable beforeNextBody = () -> {};
     private Caller caller = app("acme", new AppPolicy("*", "*"));
 
@@ -284,8 +285,9 @@ public final class MemoryGateway implements AutoCloseable {
         int question = pathAndQuery.indexOf('?');
         String path = question < 0 ? pathAndQuery : pathAndQuery.substring(0, question);
         QueryParameters parameters = QueryParameters.parse(question < 0 ? null : pathAndQuery.substring(question + 1));
+        lastHeaders = RequestHeaders.of(fields);
         try {
-            return dispatch(Method.of(method).orElseThrow(), path, parameters, RequestHeaders.of(fields), body);
+            return dispatch(Method.of(method).orElseThrow(), path, parameters, lastHeaders, body);
         } catch (S3ErrorException e) {
             return Reply.of(e);
         } catch (ServiceFailure e) {
@@ -293,6 +295,11 @@ public final class MemoryGateway implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the headers of the last request that were not read. */
+    public List<String> unreadHeaders() {
+        return lastHeaders.unread();
     }
 
     /** Executes the operation directly on the bucket or the object, without routing. */

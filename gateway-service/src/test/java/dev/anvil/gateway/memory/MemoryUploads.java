@@ -136,7 +136,6 @@ public final class MemoryUploads implements UploadCatalogue {
         if (completion.size().stream().anyMatch(requested -> requested != size)) {
             throw new ServiceFailure(ServiceFailure.Kind.INVALID, "WRONG_SIZE", "the parts have " + size + " bytes");
         }
-        uploads.remove(completion.upload().id());
         String etag = HexFormat.of().formatHex(digest.digest()) + "-" + layouts.size();
         ObjectVersion version = new ObjectVersion(
                 completion.upload().key(),
@@ -151,6 +150,7 @@ public final class MemoryUploads implements UploadCatalogue {
                 ObjectBlobOffsets.NONE,
                 layouts.size());
         CommittedVersion committed = objects.add(running.bucket, version, completion.preconditions());
+        uploads.remove(completion.upload().id());
         objects.remember(
                 committed.version(),
                 completion.parts().stream()

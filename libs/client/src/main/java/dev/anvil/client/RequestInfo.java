@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param user the name of the user or role; empty if the request was anonymous or its signature was not accepted
  * @param session the name of the session, if the user is a role
  * @param key the key of the object, or the prefix of a listing
+ * @param ignoredHeaders the names of the headers that had no effect
  * @param denial null unless policies have denied the request
  */
 public record RequestInfo(
@@ -30,6 +31,7 @@ public record RequestInfo(
         String errorCode,
         String errorMessage,
         Duration duration,
+        List<String> ignoredHeaders,
         @Nullable DenialInfo denial) {
 
     /**
@@ -75,6 +77,7 @@ public record RequestInfo(
                 request.getErrorCode(),
                 request.getErrorMessage(),
                 Duration.of(request.getDurationMicros(), ChronoUnit.MICROS),
+                List.copyOf(request.getIgnoredHeadersList()),
                 request.hasDenial()
                         ? new DenialInfo(
                                 denial.getAction(),

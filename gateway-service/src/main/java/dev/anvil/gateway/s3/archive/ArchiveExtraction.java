@@ -18,12 +18,12 @@ import dev.anvil.gateway.body.FormUploadBody;
 import dev.anvil.gateway.catalogue.StagingBucketCatalogue;
 import dev.anvil.gateway.content.ContentWriter;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
+import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.RequestTarget;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
@@ -177,7 +177,7 @@ public final class ArchiveExtraction {
         keys.forNewObject(context.headers(), request.bucket());
         acls.ofNewObject(context, request.bucket());
         UploadHeaderValidator.checksums(context.body());
-        UnsupportedHeaderCheck.require(context.headers());
+        CriticalHeaders.requireRead(context);
     }
 
     private void discard(BucketId staging, Exception cause) {

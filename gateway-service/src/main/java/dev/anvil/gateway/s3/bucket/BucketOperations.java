@@ -18,6 +18,7 @@ import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.BucketPage;
+import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
@@ -25,7 +26,6 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.header.NumberParameter;
 import dev.anvil.gateway.s3.header.PageTokenCodec;
@@ -168,7 +168,7 @@ final class BucketOperations implements S3OperationProvider {
             settings.remove(BucketSetting.LOCATION);
         }
         settings.putAll(settings(context));
-        UnsupportedHeaderCheck.require(context.headers());
+        CriticalHeaders.requireRead(context);
         try {
             buckets.create(
                     new NewBucket(request.name(), context.app().tenant().id(), region, BucketSetting.byName(settings)),
@@ -228,6 +228,8 @@ final class BucketOperations implements S3OperationProvider {
     }
 
     private Map<BucketSetting, String> settings(XmlElement configuration) {
+        configuration.refuse("Location", "It belongs to directory buckets.");
+        configuration.refuse("Bucket", "It belongs to directory buckets.");
         Map<BucketSetting, String> settings = new EnumMap<>(BucketSetting.class);
         configuration
                 .text("LocationConstraint")
@@ -260,7 +262,6 @@ final class BucketOperations implements S3OperationProvider {
 
     /** Deletes an empty bucket. */
     private S3Response delete(S3Request.OfBucket request) {
-        UnsupportedHeaderCheck.require(request.context().headers());
         try {
             buckets.delete(
                     request.bucket().name(),

@@ -6,7 +6,6 @@ import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.s3.S3Request;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +44,6 @@ final class BucketSettingStore {
     }
 
     private void change(S3Request.OfBucket request, BucketSetting setting, @Nullable String document) {
-        UnsupportedHeaderCheck.require(request.context().headers());
         Bucket bucket = request.bucket();
         try {
             buckets.putSetting(

@@ -56,8 +56,8 @@ final class BucketVersioningOperations implements S3OperationProvider {
     }
 
     private static Versioning versioning(XmlElement document) {
-        if (document.text("MfaDelete").filter("Enabled"::equals).isPresent()) {
-            throw new S3ErrorException(S3ErrorCode.NOT_IMPLEMENTED, "MFA delete is not implemented.");
+        if (!document.text("MfaDelete").map(String::strip).orElse("Disabled").equals("Disabled")) {
+            document.refuse("MfaDelete", "It can only be Disabled. Object lock protects versions against deletion.");
         }
         if (document.text("ExcludeFolders").filter("true"::equals).isPresent()
                 || document.child("ExcludedPrefixes").isPresent()) {

@@ -7,7 +7,6 @@ import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlElement;
@@ -38,7 +37,7 @@ final class DisabledFeatureOperations implements S3OperationProvider {
                         // Without a status, as in the document that is returned, acceleration is disabled as well.
                         document -> document.text("Status").orElse("Suspended").equals("Suspended")),
                 onBucket(S3Operation.GET_BUCKET_REPLICATION, this::getReplication),
-                onBucket(S3Operation.DELETE_BUCKET_REPLICATION, this::deleteReplication));
+                onBucket(S3Operation.DELETE_BUCKET_REPLICATION, _ -> S3Response.noContent()));
     }
 
     /** Returns an empty document, which reports the feature as disabled. */
@@ -55,7 +54,6 @@ final class DisabledFeatureOperations implements S3OperationProvider {
                         S3ErrorCode.NOT_IMPLEMENTED,
                         operation.apiName() + " can only disable this feature. Enabling it is not implemented.");
             }
-            UnsupportedHeaderCheck.require(request.context().headers());
             return S3Response.ok();
         });
     }
@@ -63,10 +61,5 @@ final class DisabledFeatureOperations implements S3OperationProvider {
     private S3Response getReplication(S3Request.OfBucket request) {
         throw new S3ErrorException(S3ErrorCode.REPLICATION_CONFIGURATION_NOT_FOUND)
                 .with("BucketName", request.bucket().name().value());
-    }
-
-    private S3Response deleteReplication(S3Request.OfBucket request) {
-        UnsupportedHeaderCheck.require(request.context().headers());
-        return S3Response.noContent();
     }
 }

@@ -35,6 +35,7 @@ public record BucketEncryption(RequestedEncryption encryption, boolean bucketKey
             throw XmlReader.malformed();
         }
         XmlElement rule = rules.getFirst();
+        rule.refuse("BlockedEncryptionTypes", "Deny SSE-C by a bucket policy.");
         boolean bucketKey = rule.text("BucketKeyEnabled")
                 .map(String::strip)
                 .filter("true"::equalsIgnoreCase)

@@ -7,6 +7,7 @@ import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.BodyBufferPool;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.body.FormUploadBody;
+import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.HandlerTable;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
@@ -15,7 +16,6 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.signature.AnyRegionSetting;
 import dev.anvil.signature.PostPolicySignatureVerifier;
 import dev.anvil.signature.SigV2Setting;
@@ -73,7 +73,7 @@ final class PostObjectOperation implements S3OperationProvider {
                 S3Request.OfObject putRequest =
                         new S3Request.OfObject(putContext(context, put, signer, content), request.bucket(), put.key());
                 access.authorize(putRequest);
-                UnsupportedHeaderCheck.require(context.headers());
+                CriticalHeaders.requireRead(context);
                 S3Response stored = putHandler.get().handle(putRequest);
                 body.digests();
                 return FormResponse.of(form, request, put.key(), stored);

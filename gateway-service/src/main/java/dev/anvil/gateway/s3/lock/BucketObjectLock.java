@@ -57,6 +57,7 @@ public record BucketObjectLock(@Nullable DefaultRetention rule) {
 
     private static DefaultRetention rule(XmlElement rule) {
         XmlElement retention = rule.requiredChild("DefaultRetention");
+        retention.refuse("DefaultEventHold", "Use a default retention in days or years.");
         RetentionMode mode = ObjectLockHeaders.mode(
                         retention.text("Mode").map(String::strip).orElse(""))
                 .orElseThrow(XmlReader::malformed);

@@ -8,6 +8,8 @@ import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.header.HttpDates;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.RequestHeaders;
 import java.time.Instant;
@@ -23,6 +25,7 @@ public final class ObjectLockHeaders {
     private static final String MODE = "x-amz-object-lock-mode";
     private static final String RETAIN_UNTIL = "x-amz-object-lock-retain-until-date";
     private static final String LEGAL_HOLD = "x-amz-object-lock-legal-hold";
+    private static final String EVENT_HOLD = "x-amz-object-lock-event-hold";
     private static final String BYPASS = "x-amz-bypass-governance-retention";
     private static final DateTimeFormatter MILLIS = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
@@ -34,6 +37,12 @@ public final class ObjectLockHeaders {
 
     /** Returns the lock of a new object, as specified by the request or else by the bucket. */
     public static ObjectLockAndEncryption of(RequestHeaders headers, Bucket bucket, Instant now) {
+        if (!headers.first(EVENT_HOLD).orElse("OFF").equals("OFF")) {
+            throw new S3ErrorException(
+                            S3ErrorCode.NOT_IMPLEMENTED,
+                            "The header '" + EVENT_HOLD + "' can only be OFF. Use a legal hold.")
+                    .with("Header", EVENT_HOLD);
+        }
         Optional<Retention> requestedRetention = retention(headers, now);
         @Nullable
         Boolean legalHold =

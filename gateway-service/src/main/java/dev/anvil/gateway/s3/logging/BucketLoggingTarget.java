@@ -54,11 +54,9 @@ public record BucketLoggingTarget(BucketName target, String prefix, KeyFormat fo
             throw new S3ErrorException(
                     S3ErrorCode.INVALID_ARGUMENT, "TargetPrefix can have at most " + MAX_PREFIX_BYTES + " bytes.");
         }
-        if (enabled.child("TargetGrants").isPresent()) {
-            throw new S3ErrorException(
-                    S3ErrorCode.NOT_IMPLEMENTED,
-                    "TargetGrants is not implemented. Grant access to the log by the policy of the target bucket.");
-        }
+        enabled.child("TargetGrants")
+                .ifPresent(grants -> grants.refuse(
+                        "Grant", "Instead of TargetGrants, the policy of the target bucket grants access to the log."));
         KeyFormat format = enabled.child("TargetObjectKeyFormat")
                 .map(BucketLoggingTarget::format)
                 .orElse(KeyFormat.SIMPLE);

@@ -11,6 +11,7 @@ import dev.anvil.catalogue.multipart.CompletedPart;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.catalogue.multipart.UploadCompletion;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
+import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
@@ -18,7 +19,6 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ReplicaSourceVersionParser;
@@ -76,7 +76,7 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
         Optional<Encryption> encryption =
                 upload.flatMap(found -> keys.forPart(context.headers(), found)).map(NewObjectDataKey::encryption);
         // Completing an upload again changes nothing, and needs fewer headers.
-        upload.ifPresent(_ -> UnsupportedHeaderCheck.require(context.headers()));
+        upload.ifPresent(_ -> CriticalHeaders.requireRead(context));
         VersionId version = VersionId.create(clock.instant());
         CommittedVersion committed = bucketRetry.call(
                 request.bucket(),

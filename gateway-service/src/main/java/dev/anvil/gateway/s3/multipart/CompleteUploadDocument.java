@@ -26,7 +26,8 @@ record CompleteUploadDocument(@Nullable List<CompletedPart> parts) {
 
     static CompleteUploadDocument parse(InputStream document) {
         PartCollector collector = new PartCollector();
-        XmlReader.parseList(document, "CompleteMultipartUpload", "Part", UploadCatalogue.MAX_PARTS, collector::add);
+        // Clients differ in the name of the root.
+        XmlReader.parseList(document, null, "Part", UploadCatalogue.MAX_PARTS, collector::add);
         return new CompleteUploadDocument(collector.invalidTag ? null : collector.parts);
     }
 
@@ -38,6 +39,9 @@ record CompleteUploadDocument(@Nullable List<CompletedPart> parts) {
 
         void add(XmlElement element) {
             String tag = EntityTagParser.unquote(element.text("ETag").orElseThrow(XmlReader::malformed));
+            // Some clients repeat the entries of ListParts.
+            element.ignore("Size");
+            element.ignore("LastModified");
             List<Checksum> checksums = checksums(element);
             int number = number(element);
             if (number < lastNumber) {

@@ -3,6 +3,7 @@ package dev.anvil.gateway.s3.multipart;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
+import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
@@ -17,6 +18,7 @@ import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.catalogue.multipart.PartPage;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
+import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
@@ -24,14 +26,15 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.NumberParameter;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
+import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.listing.ListingKeyEncoder;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
+import dev.anvil.gateway.s3.object.EarlyWritePreconditionCheck;
 import dev.anvil.gateway.s3.object.ReplicaOrImportOrigin;
 import dev.anvil.model.Checksum;
 import dev.anvil.s3.xml.XmlWriter;
@@ -49,9 +52,11 @@ final class MultipartUploadOperations implements S3OperationProvider {
     private final ObjectEncryptionKeyResolver keys;
     private final RequestedAclResolver acls;
     private final ReplicaOrImportOrigin.Parser origins;
+    private final EarlyWritePreconditionCheck earlyPreconditions;
 
     MultipartUploadOperations(
             UploadCatalogue uploads,
+            ObjectCatalogue objects,
             StaleBucketRetry bucketRetry,
             ObjectEncryptionKeyResolver keys,
             RequestedAclResolver acls,
@@ -61,6 +66,7 @@ final class MultipartUploadOperations implements S3OperationProvider {
         this.keys = keys;
         this.acls = acls;
         this.origins = origins;
+        this.earlyPreconditions = new EarlyWritePreconditionCheck(objects, bucketRetry);
     }
 
     @Override
@@ -83,8 +89,10 @@ final class MultipartUploadOperations implements S3OperationProvider {
                         .with(encryption.orElse(null)))
                 .withAcl(acls.ofNewObject(context, request.bucket())));
         UploadChecksumType checksum = UploadChecksumType.of(context.headers());
-        UnsupportedHeaderCheck.require(context.headers());
+        CriticalHeaders.requireRead(context);
         ReplicaSourceVersion original = origin.requireNew(attributes);
+        // S3 expects conditions with the completion, but MinIO's clients send them here.
+        earlyPreconditions.require(request.bucket(), request.key(), WritePreconditionsParser.ofPut(context.headers()));
         Upload upload = bucketRetry.call(
                 request.bucket(),
                 bucket -> uploads.create(new NewUpload(
@@ -105,7 +113,7 @@ final class MultipartUploadOperations implements S3OperationProvider {
 
     /** Aborts an upload and deletes its parts. */
     private S3Response abort(S3Request.OfObject request) {
-        UnsupportedHeaderCheck.require(request.context().headers());
+        CriticalHeaders.requireRead(request.context());
         return bucketRetry.call(request.bucket(), bucket -> {
             uploads.abort(UploadParameters.in(bucket, request));
             return S3Response.noContent();

@@ -11,6 +11,7 @@ import dev.anvil.gateway.content.ContentCopier;
 import dev.anvil.gateway.content.ContentWriter;
 import dev.anvil.gateway.encryption.DataKey;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
+import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
@@ -18,7 +19,6 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.CopySourceRangeParser;
@@ -76,7 +76,7 @@ final class PartUploadOperations implements S3OperationProvider {
         Upload upload = find(request);
         Set<Algorithm> checksums = checksums(upload, context);
         Optional<NewObjectDataKey> dataKey = keys.forPart(context.headers(), upload);
-        UnsupportedHeaderCheck.require(context.headers());
+        CriticalHeaders.requireRead(context);
         UncommittedContent content = writer.write(context.body().open(checksums), dataKey.orElse(null))
                 .toStoredContent(checksums);
         commit(request, number, content);
@@ -130,7 +130,7 @@ final class PartUploadOperations implements S3OperationProvider {
         Optional<NewObjectDataKey> targetKey = keys.forPart(context.headers(), upload);
         Algorithm algorithm = upload.checksumAlgorithm();
         Set<Algorithm> checksums = Set.of(algorithm == null ? UploadChecksumType.DEFAULT_ALGORITHM : algorithm);
-        UnsupportedHeaderCheck.require(context.headers());
+        CriticalHeaders.requireRead(context);
         UncommittedContent content = copier.copy(
                         source.version(), sourceKey.orElse(null), range, checksums, targetKey.orElse(null))
                 .toStoredContent(checksums);

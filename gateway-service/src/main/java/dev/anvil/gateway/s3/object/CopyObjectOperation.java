@@ -8,13 +8,13 @@ import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
@@ -105,7 +105,7 @@ final class CopyObjectOperation implements S3OperationProvider {
                 .requested()
                 .with(ObjectLockHeaders.of(context.headers(), request.bucket(), context.received()))
                 .with(ReplicaSourceVersionParser.parseSettingTimes(context));
-        UnsupportedHeaderCheck.require(context.headers());
+        CriticalHeaders.requireRead(context);
         ObjectVersion changed = storedReplicas.changeSettings(request, original, attributes);
         return S3Response.ok().xml(xml -> write(xml, changed.modified(), changed.etag(), changed.checksums()));
     }

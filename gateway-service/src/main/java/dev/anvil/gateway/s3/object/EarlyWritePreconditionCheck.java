@@ -16,19 +16,19 @@ import org.jspecify.annotations.Nullable;
  * Checks the conditions of a write before the body is read, so that a client with {@code Expect: 100-continue} never
  * sends a body that would be refused. The catalogue checks them again in its transaction.
  */
-final class EarlyWritePreconditionCheck {
+public final class EarlyWritePreconditionCheck {
     private static final String ANY = "*";
 
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
 
-    EarlyWritePreconditionCheck(ObjectCatalogue objects, StaleBucketRetry bucketRetry) {
+    public EarlyWritePreconditionCheck(ObjectCatalogue objects, StaleBucketRetry bucketRetry) {
         this.objects = objects;
         this.bucketRetry = bucketRetry;
     }
 
     /** Throws the same error as the commit would. Without conditions the catalogue is not called. */
-    void require(Bucket bucket, ObjectKey key, WritePreconditions conditions) {
+    public void require(Bucket bucket, ObjectKey key, WritePreconditions conditions) {
         String match = conditions.ifMatch();
         String noneMatch = conditions.ifNoneMatch();
         Instant unmodifiedSince = conditions.ifUnmodifiedSince();

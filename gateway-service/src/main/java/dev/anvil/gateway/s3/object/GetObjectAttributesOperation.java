@@ -81,7 +81,7 @@ final class GetObjectAttributesOperation implements S3OperationProvider {
 
     private static Set<Attribute> requestedAttributes(S3RequestContext context) {
         Set<Attribute> attributes = EnumSet.noneOf(Attribute.class);
-        for (String field : context.headers().all("x-amz-object-attributes")) {
+        for (String field : context.headers().values("x-amz-object-attributes")) {
             for (String name : field.split(",", -1)) {
                 if (!name.isBlank()) {
                     attributes.add(Attribute.of(name.strip()));

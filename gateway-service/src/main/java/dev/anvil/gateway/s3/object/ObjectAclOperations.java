@@ -13,7 +13,6 @@ import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.acl.AclXml;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.model.VersionId;
@@ -58,7 +57,6 @@ final class ObjectAclOperations implements S3OperationProvider {
         String document = acl.equals(Acl.privateTo(BucketAccessControl.owner(request.bucket())))
                 ? null
                 : AclJsonCodec.encode(acl);
-        UnsupportedHeaderCheck.require(request.context().headers());
         VersionId updated = lookup.callForFoundVersion(request, bucket -> objects.putAcl(bucket.id(), found, document));
         return S3Response.ok()
                 .header(ObjectResponseHeaders.VERSION_ID, ObjectResponseHeaders.versionId(request.bucket(), updated));

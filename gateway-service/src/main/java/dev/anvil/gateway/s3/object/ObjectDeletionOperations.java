@@ -10,6 +10,7 @@ import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.gateway.s3.BatchObjectKeyAuthorizer;
+import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
@@ -19,7 +20,6 @@ import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.ServiceFailureToS3ErrorConverter;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ReplicaSourceVersionParser;
 import dev.anvil.gateway.s3.header.VersionParameter;
@@ -83,7 +83,7 @@ final class ObjectDeletionOperations implements S3OperationProvider {
                 WritePreconditionsParser.ofDelete(context.headers()),
                 ObjectLockOperations.mayBypass(access, context, request.bucket(), request.key()),
                 original);
-        UnsupportedHeaderCheck.require(context.headers());
+        CriticalHeaders.requireRead(context);
         DeletionSucceeded deleted = bucketRetry.call(request.bucket(), bucket -> objects.delete(bucket.id(), deletion));
         return S3Response.noContent()
                 .header(ObjectResponseHeaders.DELETE_MARKER, deleted.deleteMarker() ? "true" : null)
@@ -117,7 +117,7 @@ final class ObjectDeletionOperations implements S3OperationProvider {
                 ObjectLockHeaders.requestsBypass(request.context().headers())
                         ? withGovernanceBypass(keys, allowed)
                         : allowed;
-        UnsupportedHeaderCheck.require(request.context().headers());
+        CriticalHeaders.requireRead(request.context());
         return bucketRetry.call(request.bucket(), bucket -> objects.deleteAll(bucket.id(), deletions));
     }
 

@@ -16,7 +16,6 @@ import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.header.VersionParameter;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
@@ -94,6 +93,10 @@ final class ObjectLockOperations implements S3OperationProvider {
 
     /** An empty document removes the retention. */
     private static Optional<Retention> retention(XmlElement document, Instant now) {
+        if (!document.text("EventHold").map(String::strip).orElse("OFF").equals("OFF")) {
+            document.refuse("EventHold", "Use a legal hold.");
+        }
+        document.refuse("EventHoldDuration", "Use a legal hold.");
         Optional<String> mode = document.text("Mode");
         Optional<String> until = document.text("RetainUntilDate");
         if (mode.isEmpty() && until.isEmpty()) {
@@ -139,7 +142,6 @@ final class ObjectLockOperations implements S3OperationProvider {
     }
 
     private S3Response change(S3Request.OfObject request, ObjectLockChange change) {
-        UnsupportedHeaderCheck.require(request.context().headers());
         VersionId requested = VersionParameter.of(request.context()).orElse(null);
         VersionId updated = bucketRetry.call(
                 request.bucket(), bucket -> objects.changeObjectLock(bucket.id(), request.key(), requested, change));

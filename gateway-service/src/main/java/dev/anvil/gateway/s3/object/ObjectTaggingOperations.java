@@ -11,7 +11,6 @@ import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.header.TagCodec;
 import dev.anvil.model.VersionId;
 import java.util.List;
@@ -74,7 +73,6 @@ final class ObjectTaggingOperations implements S3OperationProvider {
     private S3Response replace(
             S3Response response, S3Request.OfObject request, S3Request.OfObject authorized, List<Tag> tags) {
         ObjectVersion found = lookup.find(authorized);
-        UnsupportedHeaderCheck.require(request.context().headers());
         VersionId updated = lookup.callForFoundVersion(authorized, bucket -> objects.putTags(bucket.id(), found, tags));
         return response.header(
                 ObjectResponseHeaders.VERSION_ID, ObjectResponseHeaders.versionId(request.bucket(), updated));

@@ -12,6 +12,7 @@ import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.gateway.content.ContentWriter;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
+import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
@@ -19,7 +20,6 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.s3.archive.ArchiveExtraction;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
@@ -91,7 +91,7 @@ final class PutObjectOperation implements S3OperationProvider {
                 .withAcl(acls.ofNewObject(context, request.bucket())));
         WritePreconditions conditions = WritePreconditionsParser.ofPut(context.headers());
         Set<Algorithm> checksums = UploadHeaderValidator.checksums(context.body());
-        UnsupportedHeaderCheck.require(context.headers());
+        CriticalHeaders.requireRead(context);
         ReplicaSourceVersion original = origin.requireNew(attributes);
         earlyPreconditions.require(request.bucket(), request.key(), conditions);
         UncommittedContent content = contents.write(context.body().open(checksums), dataKey.orElse(null))

@@ -14,8 +14,9 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.content.ContentCopier;
 import dev.anvil.gateway.encryption.DataKey;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
+import dev.anvil.gateway.s3.CriticalHeaders;
+import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.UnsupportedHeaderCheck;
 import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.model.AppId;
@@ -89,7 +90,7 @@ public final class ServerSideObjectCopier {
         Optional<NewObjectDataKey> targetKey = keys.forNewObject(headers, target.bucket());
         Encryption sourceEncryption = source.version().attributes().protection().encryption();
         Optional<Checksum.Algorithm> algorithm = requestedChecksum(headers);
-        UnsupportedHeaderCheck.require(headers);
+        CriticalHeaders.requireRead(S3Operation.COPY_OBJECT, headers);
         if (canShare(sourceEncryption, targetKey) && hasChecksum(source.version(), algorithm)) {
             return share(source, target).map(committed -> new Copied(committed, Optional.ofNullable(sourceEncryption)));
         }

@@ -101,11 +101,8 @@ public final class LifecycleDocumentParser {
         // Transitions are validated although they are not supported.
         rule.children("Transition")
                 .forEach(transition -> transition.text("Date").ifPresent(LifecycleDocumentParser::date));
-        if (rule.child("Transition").isPresent()
-                || rule.child("NoncurrentVersionTransition").isPresent()) {
-            throw new S3ErrorException(
-                    S3ErrorCode.NOT_IMPLEMENTED, "Transitions between storage classes are not implemented.");
-        }
+        rule.refuse("Transition", "Objects cannot move between storage classes.");
+        rule.refuse("NoncurrentVersionTransition", "Objects cannot move between storage classes.");
         if (ACTIONS.stream().noneMatch(action -> rule.child(action).isPresent())) {
             throw new S3ErrorException(
                     S3ErrorCode.INVALID_REQUEST, "At least one action needs to be specified in a rule");
@@ -156,6 +153,10 @@ public final class LifecycleDocumentParser {
         boolean days = expiration.child("Days").isPresent();
         Optional<String> date = expiration.text("Date");
         Optional<String> marker = expiration.text("ExpiredObjectDeleteMarker").map(String::strip);
+        if ((days || date.isPresent()) && marker.equals(Optional.of("false"))) {
+            // Some clients send every element, also those that ask for nothing.
+            marker = Optional.empty();
+        }
         require((days ? 1 : 0) + (date.isPresent() ? 1 : 0) + (marker.isPresent() ? 1 : 0) == 1);
         if (days) {
             return new Expiration.AfterDays(positive(expiration, "Days"));

@@ -14,8 +14,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The headers of a request, with lower-case names. Records which of them were read, so that a request can be refused
- * instead of ignoring a header.
+ * The headers of a request, with lower-case names. Records which of them were read, so that the others can be refused
+ * or reported as ignored.
  */
 public final class RequestHeaders {
     /** A header, which copies of the headers share. */
@@ -67,6 +67,11 @@ public final class RequestHeaders {
         return field.values.getFirst();
     }
 
+    /** Returns the values of a header that may be repeated. */
+    public List<String> values(String name) {
+        return contains(name) ? all(name) : List.of();
+    }
+
     /** Returns all values for signatures, policies and forwarding. The header does not count as read. */
     public List<String> all(String name) {
         Field field = fields.get(name.toLowerCase(Locale.ROOT));
@@ -86,6 +91,11 @@ public final class RequestHeaders {
             }
         });
         return unread;
+    }
+
+    /** For a request that another server handles. */
+    public void markAllRead() {
+        fields.values().forEach(field -> field.read = true);
     }
 
     /** Returns a copy without the headers that start with the prefix. */

@@ -71,6 +71,14 @@ public final class XmlElement {
         children(childName).forEach(child -> child.textRead = true);
     }
 
+    /** Refuses a child that S3 defines and that Anvil does not implement. */
+    public void refuse(String childName, String advice) {
+        if (child(childName).isPresent()) {
+            throw new S3ErrorException(
+                    S3ErrorCode.NOT_IMPLEMENTED, "The element '" + childName + "' is not implemented. " + advice);
+        }
+    }
+
     /**
      * Refuses the document if it contains an element, attribute or text that was not read. Without it, the document
      * could mean something else: a misspelled restriction would leave a bucket public.

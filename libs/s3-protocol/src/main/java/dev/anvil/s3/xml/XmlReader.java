@@ -105,16 +105,18 @@ public final class XmlReader {
     /**
      * Reads a document of a client that consists of a list. Each child of the root with the name {@code item} is passed
      * to {@code consumer} and discarded. There must be between one and {@code max} of them.
+     *
+     * @param expectedRoot null if the root may have any name
      */
     public static void parseList(
-            InputStream document, String expectedRoot, String item, int max, Consumer<XmlElement> consumer) {
+            InputStream document, @Nullable String expectedRoot, String item, int max, Consumer<XmlElement> consumer) {
         parseList(document, expectedRoot, item, max, consumer, XmlElement::name);
     }
 
     /** @param parser receives the root with its other children */
     public static <T> T parseList(
             InputStream document,
-            String expectedRoot,
+            @Nullable String expectedRoot,
             String item,
             int max,
             Consumer<XmlElement> consumer,
