@@ -67,7 +67,8 @@ public record NotificationRules(List<NotificationRule> rules) {
         }
         for (String event : events) {
             if (!EVENTS.contains(event)) {
-                throw invalid("The event '" + event + "' is not supported for notifications.");
+                throw invalid("The event '" + event + "' is not supported for notifications. Anvil reports only created and"
+                        + " removed objects; with `mc event add`, use `--event put,delete`.");
             }
         }
         String prefix = "";

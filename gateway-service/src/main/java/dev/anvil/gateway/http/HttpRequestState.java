@@ -140,7 +140,7 @@ final class HttpRequestState implements AutoCloseable {
                 describe(
                         entry,
                         listing.bucket(),
-                        listing.context().parameter("prefix").orElse(""));
+                        String.join(", ", listing.context().parameters().values("prefix")));
             case null, default ->
                 new RecentRequest(
                         entry,

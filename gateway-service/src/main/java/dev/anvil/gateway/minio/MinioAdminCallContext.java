@@ -84,10 +84,8 @@ final class MinioAdminCallContext {
     /** Returns all values of a parameter that may be repeated. */
     List<String> all(String parameter) {
         read.add(parameter);
-        return request.parameters().all().stream()
-                .filter(candidate ->
-                        candidate.name().equals(parameter) && !candidate.value().isEmpty())
-                .map(candidate -> candidate.value())
+        return request.parameters().values(parameter).stream()
+                .filter(value -> !value.isEmpty())
                 .toList();
     }
 

@@ -181,6 +181,10 @@ public enum S3Operation {
     // Other operations. ListenNotification is an extension of MinIO, whose requests would otherwise be treated as
     // listings.
     LISTEN_NOTIFICATION(bucket(GET, "events"), BUCKET_READ),
+    LISTEN_ACCOUNT_NOTIFICATION(
+            "ListenNotification",
+            new Route(GET, ResourceLevel.ACCOUNT, List.of("events"), Map.of(), List.of()),
+            OperationPermission.of(BUCKET_LIST, "ListAllMyBuckets")),
     CREATE_SESSION(bucket(GET, "session"), BUCKET_READ),
     BUCKET_HISTORY(bucket(POST, "anvil-history"), OperationPermission.history()),
     ACCOUNT_HISTORY(

@@ -34,6 +34,7 @@ class OperationRouterTest {
                     GET    | /b?uploads                           | LIST_MULTIPART_UPLOADS
                     GET    | /b?location                          | GET_BUCKET_LOCATION
                     GET    | /b?events=s3:ObjectCreated:*&prefix= | LISTEN_NOTIFICATION
+                    GET    | /?events=b&events=a&prefix=          | LISTEN_ACCOUNT_NOTIFICATION
                     POST   | /b?delete                            | DELETE_OBJECTS
                     POST   | /b                                   | POST_OBJECT
                     POST   | /b?anvil-history=Restore             | BUCKET_HISTORY

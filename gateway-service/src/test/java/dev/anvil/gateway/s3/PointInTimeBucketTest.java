@@ -35,7 +35,7 @@ class PointInTimeBucketTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.MATCH_NONE,
-            names = {"LIST_BUCKETS", "ACCOUNT_HISTORY", "PREFLIGHT.*"})
+            names = {"LIST_BUCKETS", ".*ACCOUNT.*", "PREFLIGHT.*"})
     void pastOfAPublicBucketIsPrivateAndReadOnly(S3Operation operation) {
         boolean reads = operation.method() == Method.GET
                 || operation.method() == Method.HEAD

@@ -200,7 +200,11 @@ public final class Authenticator<O> {
         String stringToSign = signature.stringToSign(canonical);
         for (String secret : accessKey.secrets()) {
             SigningKey key = SigningKey.of(secret, signature.scope());
-            if (key.isSignatureOf(stringToSign, signature.value())) {
+            if (key.isSignatureOf(stringToSign, signature.value())
+                    || key.isSignatureOf(
+                            signature.stringToSign(
+                                    CanonicalRequest.withUnsortedValues(request, signature.signedHeaders(), payload)),
+                            signature.value())) {
                 return new VerifiedKey(secret, key);
             }
         }

@@ -14,21 +14,36 @@ import java.util.stream.Collectors;
  */
 final class CanonicalRequest {
     private static final Pattern SPACES = Pattern.compile(" +");
+    private static final Comparator<Parameter> BY_NAME = Comparator.comparing(Parameter::name);
 
     private CanonicalRequest() {}
 
+    /** Returns the form that AWS defines. */
     static String of(SignedRequest request, List<String> signedHeaders, String payload) {
+        return of(request, signedHeaders, payload, BY_NAME.thenComparing(Parameter::value));
+    }
+
+    /**
+     * Returns the form that MinIO's libraries sign, which leave the values of a repeated parameter in the order of the
+     * URL.
+     */
+    static String withUnsortedValues(SignedRequest request, List<String> signedHeaders, String payload) {
+        return of(request, signedHeaders, payload, BY_NAME);
+    }
+
+    private static String of(
+            SignedRequest request, List<String> signedHeaders, String payload, Comparator<Parameter> order) {
         return String.join(
                 "\n",
                 request.method(),
                 UrlEncoding.encodePath(PercentDecoder.path(request.rawPath())),
-                query(request.parameters().all()),
+                query(request.parameters().all(), order),
                 headers(request, signedHeaders),
                 String.join(";", signedHeaders),
                 payload);
     }
 
-    private static String query(List<Parameter> parameters) {
+    private static String query(List<Parameter> parameters, Comparator<Parameter> order) {
         if (parameters.isEmpty()) {
             return "";
         }
@@ -36,7 +51,7 @@ final class CanonicalRequest {
                 .filter(parameter -> !parameter.name().equals(SigV4PresignedUrlParser.SIGNATURE))
                 .map(parameter ->
                         new Parameter(UrlEncoding.encode(parameter.name()), UrlEncoding.encode(parameter.value())))
-                .sorted(Comparator.comparing(Parameter::name).thenComparing(Parameter::value))
+                .sorted(order)
                 .map(parameter -> parameter.name() + "=" + parameter.value())
                 .collect(Collectors.joining("&"));
     }

@@ -61,7 +61,23 @@ class AuthenticatorTest {
         "/?prefix=J&max-keys=2, 34b48302e7b5fa45bde8084f4b7868a86f0a534bc59db6670ed5711ef69dc6f7",
     })
     void acceptsQueryParametersInAnyOrder(String uri, String signature) {
-        assertIsTheApp(Example.request(
+        assertIsTheApp(withQuery(uri, signature));
+    }
+
+    @Test
+    void acceptsRepeatedParametersSortedAsByAwsOrUnsortedAsByMinio() {
+        String sorted = "3e67e352b44104c2775883a9e9dd1891f606663ecdf838138c3912affafa541b";
+        String unsorted = "e8a12a59de4291c28c22dea97998630a053a9aa16d4ef55633994d0332a5b6c2";
+        assertIsTheApp(withQuery("/?prefix=&events=b&events=a", sorted));
+        assertIsTheApp(withQuery("/?prefix=&events=b&events=a", unsorted));
+        for (String changed : new String[] {"/?prefix=&events=a&events=b", "/?prefix=&events=b"}) {
+            assertRefused(
+                    authenticator, withQuery(changed, unsorted), S3ErrorCode.SIGNATURE_DOES_NOT_MATCH, "signature");
+        }
+    }
+
+    private static SignedRequest withQuery(String uri, String signature) {
+        return Example.request(
                 "GET",
                 uri,
                 "Host",
@@ -71,7 +87,7 @@ class AuthenticatorTest {
                 "x-amz-content-sha256",
                 Example.EMPTY_SHA256,
                 "Authorization",
-                Example.authorization(SCOPE, "host;x-amz-content-sha256;x-amz-date", signature)));
+                Example.authorization(SCOPE, "host;x-amz-content-sha256;x-amz-date", signature));
     }
 
     @Test

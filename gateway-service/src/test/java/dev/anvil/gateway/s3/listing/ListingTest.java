@@ -130,4 +130,20 @@ final class ListingTest {
                         .code())
                 .isEqualTo("InvalidArgument");
     }
+
+    /** Otherwise a signed URL would list another prefix after its parameters were reordered. */
+    @Test
+    void parameterWithDifferentValuesIsRefusedUnlessItIsIgnored() {
+        assertThat(gateway.send("GET", "/photos?prefix=b/&prefix=f/").code()).isEqualTo("InvalidArgument");
+        assertThat(keys(gateway.send("GET", "/photos?prefix=b/&prefix=b/&note=2&note=1")))
+                .containsExactly("b/1", "b/2");
+    }
+
+    @Test
+    void listeningToEventsIsNotTakenForAListing() {
+        for (String path : List.of("/", "/photos")) {
+            assertThat(gateway.send("GET", path + "?events=b&events=a&prefix=").code())
+                    .isEqualTo("NotImplemented");
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.s3.http;
 
+import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,19 +21,44 @@ public record QueryParameters(List<Parameter> all) {
     }
 
     public boolean contains(String name) {
-        return get(name) != null;
+        for (Parameter parameter : all) {
+            if (parameter.name.equals(name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
+    /** Returns all values of a parameter that may be repeated. Their order must have no meaning. */
+    public List<String> values(String name) {
+        return all.stream()
+                .filter(parameter -> parameter.name.equals(name))
+                .map(Parameter::value)
+                .toList();
+    }
+
+    /** Like {@link #get}. */
     public Optional<String> first(String name) {
         return Optional.ofNullable(get(name));
     }
 
+    /**
+     * Returns the value of a parameter that has only one. A signature does not cover the order of repeated parameters,
+     * so if one of several values counted, anybody could choose it.
+     *
+     * @throws S3ErrorException if the parameter has different values
+     */
     public @Nullable String get(String name) {
+        String value = null;
         for (Parameter parameter : all) {
             if (parameter.name.equals(name)) {
-                return parameter.value;
+                if (value != null && !value.equals(parameter.value)) {
+                    throw S3ErrorException.invalidArgument(
+                            "The parameter '" + name + "' has different values. Please send only one.", name);
+                }
+                value = parameter.value;
             }
         }
-        return null;
+        return value;
     }
 }
