@@ -67,8 +67,9 @@ public record NotificationRules(List<NotificationRule> rules) {
         }
         for (String event : events) {
             if (!EVENTS.contains(event)) {
-                throw invalid("The event '" + event + "' is not supported for notifications. Anvil reports only created and"
-                        + " removed objects; with `mc event add`, use `--event put,delete`.");
+                throw invalid(
+                        "The event '" + event + "' is not supported for notifications. Anvil reports only created and"
+                                + " removed objects; with `mc event add`, use `--event put,delete`.");
             }
         }
         String prefix = "";

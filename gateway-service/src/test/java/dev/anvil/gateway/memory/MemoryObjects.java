@@ -211,8 +211,24 @@ public final class MemoryObjects implements ObjectCatalogue {
     public ResolvedVersion lookUp(
             BucketId bucket, ObjectKey key, @Nullable VersionId version, @Nullable ByteSelection bytes) {
         ResolvedVersion found = find(bucket, key, version);
+        boolean latest = version == null || found.equals(find(bucket, key, null));
         afterLookUp.run();
-        return found instanceof ObjectVersion object ? select(object, bytes) : found;
+        return found instanceof ObjectVersion object ? select(latest ? object : former(object), bytes) : found;
+    }
+
+    private static ObjectVersion former(ObjectVersion version) {
+        return new ObjectVersion(
+                version.key(),
+                version.version(),
+                false,
+                version.size(),
+                version.etag(),
+                version.modified(),
+                version.checksums(),
+                version.attributes(),
+                version.parts(),
+                version.remainingBlobs(),
+                version.partCount());
     }
 
     /** Returns few layouts at once, so that small multipart objects need several pages. */

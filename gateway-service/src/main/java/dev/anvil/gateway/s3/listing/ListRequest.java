@@ -18,8 +18,13 @@ record ListRequest(Bucket bucket, String prefix, String delimiter, int limit, Li
                 request.bucket(),
                 context.parameter("prefix").orElse(""),
                 context.parameter("delimiter").orElse(""),
-                NumberParameter.page(context, "max-keys", ObjectCatalogue.MAX_PAGE),
+                pageSize(context),
                 ListingKeyEncoder.of(context));
+    }
+
+    static int pageSize(S3RequestContext context) {
+        return ListingMetadataLoader.pageSize(
+                context, NumberParameter.page(context, "max-keys", ObjectCatalogue.MAX_PAGE));
     }
 
     ObjectPage page(ObjectCatalogue objects, StaleBucketRetry bucketRetry, String after) {

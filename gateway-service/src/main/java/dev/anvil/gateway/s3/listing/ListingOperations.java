@@ -15,13 +15,14 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.header.NumberParameter;
 import dev.anvil.gateway.s3.header.PageTokenCodec;
 import dev.anvil.gateway.s3.header.VersionParameter;
+import dev.anvil.gateway.s3.listing.ListingMetadataLoader.Described;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -30,8 +31,10 @@ import org.springframework.stereotype.Component;
 final class ListingOperations implements S3OperationProvider {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
+    private final ListingMetadataLoader metadata;
 
-    ListingOperations(ObjectCatalogue objects, StaleBucketRetry bucketRetry) {
+    ListingOperations(ObjectCatalogue objects, StaleBucketRetry bucketRetry, ListingMetadataLoader metadata) {
+        this.metadata = metadata;
         this.objects = objects;
         this.bucketRetry = bucketRetry;
     }
@@ -54,7 +57,7 @@ final class ListingOperations implements S3OperationProvider {
 
     private static void write(XmlWriter xml, ListRequest listRequest, String marker, ObjectPage page) {
         ListingKeyEncoder text = listRequest.text();
-        ListingXml listing = new ListingXml(xml, text);
+        ListingXml listing = new ListingXml(xml, text, Map.of());
         xml.openRoot("ListBucketResult")
                 .element("Name", PointInTimeBucket.nameOf(listRequest.bucket()).value())
                 // Version 1 does not encode this element.
@@ -81,7 +84,7 @@ final class ListingOperations implements S3OperationProvider {
         String token = context.parameters().get("continuation-token");
         // The token takes precedence, because its page was already created with start-after.
         String after = token == null || token.isEmpty() ? startAfter : PageTokenCodec.decode(token);
-        ObjectPage page = listRequest.page(objects, bucketRetry, after);
+        Described<ObjectPage> page = metadata.describe(request, listRequest.page(objects, bucketRetry, after));
         boolean withOwner = context.parameter("fetch-owner")
                 .filter("true"::equalsIgnoreCase)
                 .isPresent();
@@ -94,10 +97,11 @@ final class ListingOperations implements S3OperationProvider {
             ListRequest listRequest,
             String startAfter,
             @Nullable String token,
-            ObjectPage page,
+            Described<ObjectPage> described,
             @Nullable Bucket owner) {
+        ObjectPage page = described.page();
         ListingKeyEncoder text = listRequest.text();
-        ListingXml listing = new ListingXml(xml, text);
+        ListingXml listing = new ListingXml(xml, text, described.metadata());
         xml.openRoot("ListBucketResult")
                 .element("Name", PointInTimeBucket.nameOf(listRequest.bucket()).value())
                 .element("Prefix", text.encode(listRequest.prefix()))
@@ -124,7 +128,8 @@ final class ListingOperations implements S3OperationProvider {
         VersionPage page = query.limit() == 0
                 ? new VersionPage(List.of(), false, "", "")
                 : bucketRetry.call(request.bucket(), bucket -> objects.listVersions(query.withBucket(bucket.id())));
-        return S3Response.ok().xml(xml -> writeVersions(xml, request.bucket(), query, text, page));
+        Described<VersionPage> described = metadata.describe(request, page);
+        return S3Response.ok().xml(xml -> writeVersions(xml, request.bucket(), query, text, described));
     }
 
     private static VersionQuery versionQuery(S3Request.OfBucket request) {
@@ -144,12 +149,17 @@ final class ListingOperations implements S3OperationProvider {
                 context.parameter("delimiter").orElse(""),
                 keyMarker,
                 versionMarker,
-                NumberParameter.page(context, "max-keys", ObjectCatalogue.MAX_PAGE));
+                ListRequest.pageSize(context));
     }
 
     private static void writeVersions(
-            XmlWriter xml, Bucket bucket, VersionQuery query, ListingKeyEncoder text, VersionPage page) {
-        ListingXml listing = new ListingXml(xml, text);
+            XmlWriter xml,
+            Bucket bucket,
+            VersionQuery query,
+            ListingKeyEncoder text,
+            Described<VersionPage> described) {
+        VersionPage page = described.page();
+        ListingXml listing = new ListingXml(xml, text, described.metadata());
         xml.openRoot("ListVersionsResult")
                 .element("Name", PointInTimeBucket.nameOf(bucket).value())
                 .element("Prefix", text.encode(query.prefix()))

@@ -10,10 +10,15 @@ import dev.anvil.model.Checksum;
 import dev.anvil.s3.xml.XmlText;
 import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the entries of listings. */
-record ListingXml(XmlWriter xml, ListingKeyEncoder text) {
+/**
+ * Writes the entries of listings.
+ *
+ * @param metadata additional XML elements of objects, see {@link ListingMetadataLoader}
+ */
+record ListingXml(XmlWriter xml, ListingKeyEncoder text, Map<ObjectSummary, String> metadata) {
     void contents(List<ListEntry> entries, @Nullable Bucket owner) {
         for (ListEntry entry : entries) {
             if (entry instanceof ObjectSummary object) {
@@ -78,6 +83,9 @@ record ListingXml(XmlWriter xml, ListingKeyEncoder text) {
                 .element(
                         "StorageClass",
                         object.storageClass() == null ? ObjectMetadataHeaders.STANDARD : object.storageClass());
+        if (!metadata.isEmpty()) {
+            xml.fragment(metadata.getOrDefault(object, ""));
+        }
     }
 
     private void optionalOwner(@Nullable Bucket owner) {

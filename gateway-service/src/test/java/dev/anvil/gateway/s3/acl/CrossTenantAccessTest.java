@@ -70,7 +70,10 @@ class CrossTenantAccessTest {
             case ACCOUNT, NEW_BUCKET ->
                 assertThat(operation)
                         .isIn(EnumSet.of(
-                                S3Operation.LIST_BUCKETS, S3Operation.CREATE_BUCKET, S3Operation.ACCOUNT_HISTORY, S3Operation.LISTEN_ACCOUNT_NOTIFICATION));
+                                S3Operation.LIST_BUCKETS,
+                                S3Operation.CREATE_BUCKET,
+                                S3Operation.ACCOUNT_HISTORY,
+                                S3Operation.LISTEN_ACCOUNT_NOTIFICATION));
         }
     }
 
