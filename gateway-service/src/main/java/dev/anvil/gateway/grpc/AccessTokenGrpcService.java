@@ -15,10 +15,12 @@ import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.signature.AccessKey;
 import io.grpc.stub.StreamObserver;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Issues access tokens for client ids and secrets, and tells callers what they may do. */
@@ -78,9 +80,10 @@ final class AccessTokenGrpcService extends AuthServiceImplBase {
         }
         scopes.forEach(scope -> read(scope, AppPolicy::parse));
         String session = request.getSessionToken();
-        boolean valid = secrets(request.getClientId(), session).stream()
-                .anyMatch(secret -> isSame(secret, request.getClientSecret()));
-        if (!valid) {
+        Optional<AccessKey<String>> key = find(request.getClientId(), session)
+                .filter(found ->
+                        found.secrets().stream().anyMatch(secret -> isSame(secret, request.getClientSecret())));
+        if (key.isEmpty()) {
             // The response does not reveal which of the values is wrong.
             throw new ServiceFailure(
                     ServiceFailure.Kind.UNAUTHENTICATED,
@@ -90,23 +93,23 @@ final class AccessTokenGrpcService extends AuthServiceImplBase {
                             : "the temporary credentials are wrong or have expired");
         }
         return GetAccessTokenResponse.newBuilder()
-                .setAccessToken(tokens.issue(request.getClientId(), scopes, session))
+                .setAccessToken(tokens.issue(request.getClientId(), key.get().owner(), scopes, session))
                 .setExpiresIn(JwtAccessTokenCodec.LIFETIME.toSeconds())
                 .build();
     }
 
-    private List<String> secrets(String clientId, String session) {
+    /** Returns the access key with the id of its app. */
+    private Optional<AccessKey<String>> find(String clientId, String session) {
         if (session.isEmpty()) {
             return credentials
                     .find(clientId)
                     .filter(Credential::enabled)
-                    .map(Credential::secrets)
-                    .orElse(List.of());
+                    .map(found -> new AccessKey<>(found.secrets(), found.app().toString()));
         }
         try {
-            return keys.find(clientId, session).secrets();
+            return Optional.of(new AccessKey<>(keys.find(clientId, session).secrets(), ""));
         } catch (S3ErrorException _) {
-            return List.of();
+            return Optional.empty();
         }
     }
 

@@ -123,14 +123,17 @@ final class BearerInterceptor implements ServerInterceptor {
                 .map(scope -> read(scope, AppPolicy::parse))
                 .toList();
         return () -> claims.session().isEmpty()
-                ? appCaller(claims.sub(), scopes, conditionKeys)
+                ? appCaller(claims, scopes, conditionKeys)
                 : sessionCaller(claims, scopes, conditionKeys);
     }
 
-    private ApiCaller appCaller(String accessKeyId, List<AppPolicy> scopes, ConditionContext conditionKeys) {
+    private ApiCaller appCaller(
+            JwtAccessTokenCodec.Claims claims, List<AppPolicy> scopes, ConditionContext conditionKeys) {
         return credentials
-                .find(accessKeyId)
+                .find(claims.sub())
                 .filter(Credential::enabled)
+                .filter(credential -> claims.app().isEmpty()
+                        || claims.app().equals(credential.app().toString()))
                 .map(credential -> new ApiCaller(credential, scopes, keys, conditionKeys))
                 .orElseThrow(() -> invalidToken("the app of this access token was deleted or disabled"));
     }

@@ -26,12 +26,15 @@ final class JwtAccessTokenCodec {
 
     /**
      * The claims of a token, named as in RFC 7519; times are in seconds. The session token is empty if there is none.
+     *
+     * @param app the owner of a permanent access key, because another app can get the same client id after a deletion
      */
-    record Claims(String iss, String sub, long iat, long exp, List<String> scopes, String session) {
+    record Claims(String iss, String sub, String app, long iat, long exp, List<String> scopes, String session) {
         Claims {
             scopes = List.copyOf(scopes);
             // Absent in tokens of an earlier version.
             session = Objects.requireNonNullElse(session, "");
+            app = Objects.requireNonNullElse(app, "");
         }
     }
 
@@ -55,10 +58,10 @@ final class JwtAccessTokenCodec {
     }
 
     /** @param session the session token, if the credentials are temporary */
-    String issue(String clientId, List<String> scopes, String session) {
+    String issue(String clientId, String app, List<String> scopes, String session) {
         Instant now = clock.instant();
         Claims claims = new Claims(
-                ISSUER, clientId, now.getEpochSecond(), now.plus(LIFETIME).getEpochSecond(), scopes, session);
+                ISSUER, clientId, app, now.getEpochSecond(), now.plus(LIFETIME).getEpochSecond(), scopes, session);
         String signingInput = encode(json.writeValueAsBytes(new Header(ALGORITHM, "JWT")))
                 + "."
                 + encode(json.writeValueAsBytes(claims));

@@ -96,6 +96,23 @@ class TemporaryCredentialsTest {
                 .hasMessageContaining("UNAUTHENTICATED");
     }
 
+    /** Users choose the ids of their access keys, so one could get a token for the id of a future user. */
+    @Test
+    void accessTokenDoesNotPassToTheNextOwnerOfItsClientId() {
+        AppPolicy all = new AppPolicy("*", "*");
+        api.credentials.put("carol", MemoryGateway.credential("acme", "carol", AdminRole.NONE, all));
+        String token = AuthServiceGrpc.newBlockingStub(api.channel)
+                .getAccessToken(GetAccessTokenRequest.newBuilder()
+                        .setClientId("carol")
+                        .setClientSecret("secret")
+                        .build())
+                .getAccessToken();
+        assertThat(buckets(token)).isZero();
+
+        api.credentials.put("carol", MemoryGateway.credential("globex", "carol", AdminRole.NONE, all));
+        assertThatThrownBy(() -> buckets(token)).hasMessageContaining("UNAUTHENTICATED");
+    }
+
     /** The admin role of a user does not apply to its sessions, which may have been passed on. */
     @Test
     void sessionAdministersTheInstallationOnlyIfItHasAnAdminRole() {
