@@ -3,6 +3,7 @@ package dev.anvil.cli.minio;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import dev.anvil.client.Json;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,7 @@ import java.util.TreeSet;
 
 /**
  * A policy of MinIO without the actions of its administration API and its key server, which Anvil does not have.
+ * Denials remain, because they keep users from managing their own access keys.
  *
  * @param leftOut these actions
  */
@@ -27,10 +29,19 @@ record MinioPolicy(JsonObject content, Set<String> leftOut) {
         JsonArray statements = new JsonArray();
         for (JsonElement element : list(policy.get("Statement"))) {
             JsonObject statement = element.getAsJsonObject();
+            List<JsonElement> actions = list(statement.get("Action"));
+            if (new JsonPrimitive("Deny").equals(statement.get("Effect"))) {
+                if (!actions.isEmpty() && actions.stream().allMatch(MinioPolicy::administers)) {
+                    // MinIO ignores the resources of such statements.
+                    statement.remove("NotResource");
+                    statement.addProperty("Resource", "*");
+                }
+                statements.add(statement);
+                continue;
+            }
             JsonArray kept = new JsonArray();
-            for (JsonElement action : list(statement.get("Action"))) {
-                String name = action.getAsString().toLowerCase(Locale.ROOT);
-                if (ADMINISTRATION.stream().anyMatch(name::startsWith)) {
+            for (JsonElement action : actions) {
+                if (administers(action)) {
                     leftOut.add(action.getAsString());
                 } else {
                     kept.add(action);
@@ -45,6 +56,10 @@ record MinioPolicy(JsonObject content, Set<String> leftOut) {
         }
         policy.add("Statement", statements);
         return new MinioPolicy(policy, leftOut);
+    }
+
+    private static boolean administers(JsonElement action) {
+        return ADMINISTRATION.stream().anyMatch(action.getAsString().toLowerCase(Locale.ROOT)::startsWith);
     }
 
     private static List<JsonElement> list(JsonElement value) {

@@ -181,6 +181,15 @@ class IdentityImportTest {
                 .noneMatch(call -> call.contains("admins"));
     }
 
+    /** Otherwise its users could create access keys, which they could not in MinIO. */
+    @Test
+    void denialsOfTheAdministrationOfMinioAreCopied() throws IOException {
+        files.put("policies", """
+                {"ours":{"Statement":[{"Effect":"Deny","Action":["admin:CreateServiceAccount"]}]}}""");
+        assertThat(run(Optional.empty()).leftOut()).isEmpty();
+        assertThat(calls).anyMatch(call -> call.contains("[\"admin:CreateServiceAccount\"],\"Resource\":\"*\""));
+    }
+
     /** Otherwise the access key would have all permissions of its user. */
     @Test
     void accessKeyForTheAdministrationOfMinioHasNoPermissions() throws IOException {

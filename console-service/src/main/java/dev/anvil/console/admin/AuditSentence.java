@@ -98,6 +98,8 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntryInfo e
             Map.entry("iam:UpdateAssumeRolePolicy", "changed the trust policy of the role {RoleName}"),
             Map.entry("iam:CreateAccessKey", "created an access key for {UserName}"),
             Map.entry("iam:ImportAccessKey", "imported an access key for {UserName}"),
+            Map.entry("iam:CreateOwnAccessKey", "created its own access key {AccessKeyId}"),
+            Map.entry("iam:DeleteOwnAccessKey", "deleted its own access key {AccessKeyId}"),
             Map.entry("iam:UpdateAccessKey", "changed an access key of {UserName}"),
             Map.entry("iam:DeleteAccessKey", "deleted an access key of {UserName}"),
             Map.entry("iam:CreatePolicy", "created the policy {PolicyName}"),

@@ -104,6 +104,13 @@ public final class Authorizer {
         return toResult(caller.permissions().evaluate(policyRequest)).decision() == AuthorizationDecision.ALLOWED;
     }
 
+    /** Returns whether a policy of the caller explicitly denies an action of another service. */
+    public static boolean denies(Caller.App caller, String action, String resource, ConditionContext conditionKeys) {
+        PolicyRequest request =
+                new PolicyRequest(caller.principal(), action, resource, withCallerKeys(caller, conditionKeys));
+        return caller.permissions().evaluate(request).decision() == PolicyDecision.DENIED;
+    }
+
     /** Returns whether the policies of a caller and the policy of a resource together allow an action. */
     public static boolean isAllowed(
             EffectivePermissions permissions, Policy resourcePolicy, boolean sameAccount, PolicyRequest policyRequest) {

@@ -1,9 +1,13 @@
 package dev.anvil.gateway.http;
 
+import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.auth.AccessKeyResolver;
+import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.minio.MinioAdminApi;
 import dev.anvil.gateway.minio.MinioAdminException;
 import dev.anvil.gateway.minio.MinioAdminRequest;
+import dev.anvil.gateway.minio.MinioMetricsEndpoint;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.signature.Authenticator;
 import java.time.InstantSource;
@@ -13,7 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Processes requests to MinIO's administration API on the port of S3. */
+/** Processes requests to MinIO's administration API and to its paths for metrics on the port of S3. */
 @Component
 final class MinioAdminRequestProcessor {
     private static final String PREFIX = "/minio/";
@@ -22,18 +26,30 @@ final class MinioAdminRequestProcessor {
     private static final Pattern VERSION = Pattern.compile("^/minio/(admin/v[34]/)?");
 
     private final @Nullable MinioAdminApi api;
+    private final @Nullable MinioMetricsEndpoint metrics;
     private final NonS3RequestAuthenticator bodies;
+    private final FairRequestMemoryLimiter admission;
+    private final AccessKeyResolver accessKeys;
+    private final RequestTargetResolver addressing;
     private final InstantSource clock;
     private final BooleanSupplier stopping;
 
-    /** @param api null if this gateway does not offer administration */
+    /** The API and the metrics are null if this gateway does not offer administration. */
     MinioAdminRequestProcessor(
             @Nullable MinioAdminApi api,
+            @Nullable MinioMetricsEndpoint metrics,
             NonS3RequestAuthenticator bodies,
+            FairRequestMemoryLimiter admission,
+            AccessKeyResolver accessKeys,
+            RequestTargetResolver addressing,
             InstantSource clock,
             BooleanSupplier stopping) {
         this.api = api;
+        this.metrics = metrics;
         this.bodies = bodies;
+        this.admission = admission;
+        this.accessKeys = accessKeys;
+        this.addressing = addressing;
         this.clock = clock;
         this.stopping = stopping;
     }
@@ -43,13 +59,34 @@ final class MinioAdminRequestProcessor {
      * {@code minio} remains accessible to all clients that name one.
      */
     boolean accepts(IncomingRequest incoming) {
-        return incoming.rawPath().startsWith(PREFIX) && Authenticator.isSignedWithoutRegion(incoming.headers());
+        return incoming.rawPath().startsWith(PREFIX)
+                && (Authenticator.isSignedWithoutRegion(incoming.headers()) || isForMetrics(incoming));
+    }
+
+    /** Requests with a signature of S3 are for a bucket. */
+    private boolean isForMetrics(IncomingRequest incoming) {
+        return incoming.method().equals("GET")
+                && (!incoming.isSigned() || authorization(incoming).startsWith(MinioMetricsEndpoint.SCHEME))
+                && MinioMetricsEndpoint.hasPath(incoming.rawPath())
+                && !addressing.hasBucket(incoming.origin().host());
+    }
+
+    private static String authorization(IncomingRequest incoming) {
+        return incoming.headers().first("authorization").orElse("");
     }
 
     S3Response process(IncomingRequest incoming, HttpRequestState state, HttpRequestBody.Source source) {
         try {
-            if (api == null) {
+            if (api == null || metrics == null) {
                 throw MinioAdminException.disabled();
+            }
+            if (isForMetrics(incoming)) {
+                state.setOperation("minio:metrics");
+                state.awaitAdmission(admission, new Caller.Anonymous());
+                Caller caller = accessKeys.ownerOf(metrics.authorize(authorization(incoming)));
+                state.setCaller(caller);
+                state.awaitAdmission(admission, caller);
+                return metrics.scrape(incoming.rawPath());
             }
             NonS3RequestAuthenticator.SignedBody body = bodies.read(incoming, state, source);
             String operation = incoming.method() + " "

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Writes responses. After the first byte, a failure can only be reported by closing the connection. */
 final class ResponseWriter {
@@ -49,7 +51,7 @@ final class ResponseWriter {
         }
         switch (s3Response.body()) {
             case S3Response.Body.None _ -> {}
-            case S3Response.Body.Text text -> writeText(text.text());
+            case S3Response.Body.Text text -> writeText(text.text(), text.trailer());
             case S3Response.Body.Xml xml -> writeXml(xml, s3Response.status());
             case S3Response.Body.Stream stream -> {
                 response.setContentLengthLong(stream.length());
@@ -83,9 +85,13 @@ final class ResponseWriter {
         }
     }
 
-    private void writeText(String text) throws IOException {
+    private void writeText(String text, S3Response.@Nullable Header trailer) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        response.setContentLength(bytes.length);
+        if (trailer != null && !headRequest && request.getProtocol().equals("HTTP/1.1")) {
+            response.setTrailerFields(() -> Map.of(trailer.name(), trailer.value()));
+        } else {
+            response.setContentLength(bytes.length);
+        }
         if (!headRequest) {
             // Tomcat sends the text at once, while the request has its place. Waiting requests can end this wait.
             transfer.responseStarted();

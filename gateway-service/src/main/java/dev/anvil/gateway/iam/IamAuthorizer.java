@@ -16,6 +16,8 @@ import dev.anvil.model.TenantId;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.policy.Policy;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -107,6 +109,15 @@ final class IamAuthorizer {
             "TagRole",
             "TagUser");
 
+    /** The names in policies of an action on the caller's own access keys. */
+    private record OwnKeyAction(String ofIam, String ofMinio) {}
+
+    /** Actions that only MinIO's administration API offers. As in MinIO, users need no permission for them. */
+    private static final Map<String, OwnKeyAction> OWN_KEY_ACTIONS = Map.of(
+            "CreateOwnAccessKey", new OwnKeyAction("CreateAccessKey", "admin:CreateServiceAccount"),
+            "DeleteOwnAccessKey", new OwnKeyAction("DeleteAccessKey", "admin:RemoveServiceAccount"),
+            "ListOwnAccessKeys", new OwnKeyAction("ListAccessKeys", "admin:ListServiceAccounts"));
+
     private final IdentityCatalogue catalogue;
     private final AccessKeyResolver accessKeys;
 
@@ -116,6 +127,11 @@ final class IamAuthorizer {
     }
 
     void authorize(Caller.App caller, AwsQueryRequest request, IamResourceType resource) {
+        OwnKeyAction ownKeyAction = OWN_KEY_ACTIONS.get(request.action());
+        if (ownKeyAction != null) {
+            authorizeOwnKeys(caller, request, ownKeyAction);
+            return;
+        }
         if (isChange(request.action()) && isSessionOfUser(caller)) {
             throw AwsQueryException.accessDenied("User: " + caller.arn() + " is not authorized to perform: iam:"
                     + request.action() + " with temporary credentials of a user. Use an access key of"
@@ -161,6 +177,32 @@ final class IamAuthorizer {
                     request.action(),
                     arn,
                     "a trust policy or bucket policy may name this user or role, and the caller is not an administrator");
+        }
+    }
+
+    /** A new access key has the permissions of its user, so the caller must have all of them, and permanently. */
+    private static void authorizeOwnKeys(Caller.App caller, AwsQueryRequest request, OwnKeyAction action) {
+        if (caller.session() != null || caller.permissions().accessKeyPolicy() != null) {
+            throw denied(
+                    caller,
+                    action.ofIam(),
+                    caller.arn(),
+                    "temporary credentials and access keys with a policy of their own cannot manage access keys");
+        }
+        // Validates the policy of the new key.
+        List<Policy> _ = grantedPolicies(request);
+        long lifetime = request.parameter("Expires")
+                .filter(time -> !time.isEmpty())
+                .map(time -> Duration.between(request.received(), Instant.parse(time))
+                        .toSeconds())
+                .orElse(Long.MAX_VALUE);
+        AwsQueryConditionKeys conditionKeys =
+                new AwsQueryConditionKeys(request).with("svc:DurationSeconds", List.of(Long.toString(lifetime)));
+        caller.tags().forEach(tag -> conditionKeys.with("aws:ResourceTag/" + tag.key(), List.of(tag.value())));
+        for (String name : List.of("iam:" + action.ofIam(), action.ofMinio())) {
+            if (Authorizer.denies(caller, name, caller.arn(), conditionKeys)) {
+                throw denied(caller, action.ofIam(), caller.arn(), "a policy explicitly denies " + name);
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -20,6 +21,8 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>The key with the name of its user belongs to the user itself, so these operations do not find it. The same applies
  * to the key of the caller, because the root user of MinIO is not listed either.
+ *
+ * <p>Users that are not administrators create, list and remove their own keys, with actions that cannot reach others.
  */
 final class AccessKeyOperations {
     private static final String ACTIVE = "on";
@@ -65,9 +68,11 @@ final class AccessKeyOperations {
         Map<String, String> parameters =
                 owner(call, Optional.ofNullable(key.targetUser()).orElse(""));
         if (key.accessKey() != null && !key.accessKey().isEmpty()) {
-            if (call.list("ListAccountAccessKeys", "AccessKeys", Map.of("AccessKeyId", key.accessKey()))
-                    .findAny()
-                    .isPresent()) {
+            // The action of administrators would change an existing key.
+            if (call.isAdministrator()
+                    && listKeys(call, Map.of("AccessKeyId", key.accessKey()))
+                            .findAny()
+                            .isPresent()) {
                 throw new MinioAdminException(
                         400, "XMinioIAMServiceAccountNotAllowed", "The access key " + key.accessKey() + " exists.");
             }
@@ -75,11 +80,16 @@ final class AccessKeyOperations {
         }
         putUnlessEmpty(parameters, "SecretAccessKey", key.secretKey());
         putLimits(parameters, key.policy(), key.name(), key.description(), key.expiration());
-        XmlElement created = call.execute("ImportAccessKey", parameters);
+        if (!call.isAdministrator()) {
+            parameters.put("CreatorAccessKeyId", call.caller().accessKeyId());
+        }
+        XmlElement created =
+                call.execute(call.isAdministrator() ? "ImportAccessKey" : "CreateOwnAccessKey", parameters);
         return new Created(new Credentials(
                 text(created, "AccessKeyId"),
                 created.text("SecretAccessKey").orElseGet(() -> parameters.getOrDefault("SecretAccessKey", "")),
-                Optional.ofNullable(parameters.get("Expires"))
+                created.text("Expires")
+                        .or(() -> Optional.ofNullable(parameters.get("Expires")))
                         .filter(time -> !time.isEmpty())
                         .orElse(null)));
     }
@@ -112,7 +122,7 @@ final class AccessKeyOperations {
         putUnlessEmpty(parameters, "Label", name);
         putUnlessEmpty(parameters, "Description", description);
         if (policy != null && !policy.isNull()) {
-            parameters.put("PolicyDocument", isBlank(policy) ? "" : policy.toString());
+            parameters.put("PolicyDocument", isBlank(policy) ? "" : MinioPolicyConverter.toIam(policy));
         }
         if (expires != null && !expires.isEmpty()) {
             try {
@@ -144,7 +154,13 @@ final class AccessKeyOperations {
      * in IAM.
      */
     private static Map<String, String> owner(MinioAdminCallContext call, String user) {
-        return isCaller(call, user) ? new HashMap<>() : new HashMap<>(Map.of("UserName", user));
+        if (isCaller(call, user)) {
+            return new HashMap<>();
+        }
+        if (!call.isAdministrator()) {
+            throw MinioAdminException.notAnAdministrator();
+        }
+        return new HashMap<>(Map.of("UserName", user));
     }
 
     /** MinIO identifies users by their access keys. */
@@ -158,7 +174,7 @@ final class AccessKeyOperations {
         XmlElement key = find(call);
         Map<String, String> parameters = owner(call, text(key, "UserName"));
         parameters.put("AccessKeyId", text(key, "AccessKeyId"));
-        call.execute("DeleteAccessKey", parameters);
+        call.execute(call.isAdministrator() ? "DeleteAccessKey" : "DeleteOwnAccessKey", parameters);
     }
 
     static Map<String, Object> info(MinioAdminCallContext call) {
@@ -183,10 +199,15 @@ final class AccessKeyOperations {
 
     private static XmlElement find(MinioAdminCallContext call) {
         String id = call.required("accessKey");
-        return call.list("ListAccountAccessKeys", "AccessKeys", Map.of("AccessKeyId", id))
+        return listKeys(call, Map.of("AccessKeyId", id))
                 .filter(key -> isServiceAccount(call, key))
                 .findFirst()
                 .orElseThrow(() -> MinioAdminException.noSuchAccessKey(id));
+    }
+
+    private static Stream<XmlElement> listKeys(MinioAdminCallContext call, Map<String, String> parameters) {
+        return call.list(
+                call.isAdministrator() ? "ListAccountAccessKeys" : "ListOwnAccessKeys", "AccessKeys", parameters);
     }
 
     private static boolean isServiceAccount(MinioAdminCallContext call, XmlElement key) {
@@ -200,13 +221,22 @@ final class AccessKeyOperations {
 
     /** Lists the keys of the given users, of all users or of the caller. */
     static Map<String, UserKeys> listByUser(MinioAdminCallContext call) {
-        boolean withKeys = !call.optional("listType").orElse("").equals("users-only");
+        String type = call.optional("listType").orElse("");
+        if (type.equals("sts-only")) {
+            throw MinioAdminException.notImplemented(
+                    "Anvil does not store temporary credentials, so it cannot list them.");
+        }
+        boolean withKeys = !type.equals("users-only");
         Map<String, UserKeys> users = new TreeMap<>();
         if (call.optional("all").orElse("").equals("true")) {
+            if (!call.isAdministrator()) {
+                // After exactly this message, mc lists the keys of the caller.
+                throw new MinioAdminException(403, "AccessDenied", "Access Denied.");
+            }
             call.list("ListUsers", "Users", Map.of())
                     .forEach(user -> users.put(text(user, "UserName"), new UserKeys(new ArrayList<>())));
             if (withKeys) {
-                call.list("ListAccountAccessKeys", "AccessKeys", Map.of()).forEach(key -> {
+                listKeys(call, Map.of()).forEach(key -> {
                     if (isServiceAccount(call, key)) {
                         users.computeIfAbsent(text(key, "UserName"), _ -> new UserKeys(new ArrayList<>()))
                                 .serviceAccounts()
@@ -217,6 +247,9 @@ final class AccessKeyOperations {
             return users;
         }
         List<String> names = call.all("users");
+        if (names.size() > 1 && !call.isAdministrator()) {
+            throw MinioAdminException.notAnAdministrator();
+        }
         for (String user : names.isEmpty() ? List.of(call.caller().name()) : names) {
             users.put(user, new UserKeys(withKeys ? keys(call, user) : List.of()));
         }
@@ -224,8 +257,8 @@ final class AccessKeyOperations {
     }
 
     private static List<KeySummary> keys(MinioAdminCallContext call, String user) {
-        String name = isCaller(call, user) ? call.caller().name() : user;
-        return call.list("ListAccountAccessKeys", "AccessKeys", Map.of("UserName", name))
+        String name = owner(call, user).getOrDefault("UserName", call.caller().name());
+        return listKeys(call, Map.of("UserName", name))
                 .filter(key -> isServiceAccount(call, key))
                 .map(AccessKeyOperations::summary)
                 .toList();

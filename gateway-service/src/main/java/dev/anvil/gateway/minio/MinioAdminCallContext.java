@@ -28,7 +28,7 @@ import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A request of an administrator, and the actions of IAM that it executes in the account of the administrator. */
+/** A request, and the actions of IAM that it executes in the account of the caller. */
 final class MinioAdminCallContext {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -53,11 +53,13 @@ final class MinioAdminCallContext {
     }
 
     private final MinioAdminRequest request;
+    private final boolean administrator;
     private final AwsQueryApi iam;
     private final PayloadCipher cipher;
     private final Set<String> read = new HashSet<>();
 
-    MinioAdminCallContext(MinioAdminRequest request, AwsQueryApi iam, PayloadCipher cipher) {
+    MinioAdminCallContext(MinioAdminRequest request, boolean administrator, AwsQueryApi iam, PayloadCipher cipher) {
+        this.administrator = administrator;
         this.request = request;
         this.iam = iam;
         this.cipher = cipher;
@@ -65,6 +67,11 @@ final class MinioAdminCallContext {
 
     Caller.App caller() {
         return request.key().owner();
+    }
+
+    /** Other callers can only manage their own access keys. */
+    boolean isAdministrator() {
+        return administrator;
     }
 
     Instant received() {

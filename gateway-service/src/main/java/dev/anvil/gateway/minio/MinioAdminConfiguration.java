@@ -2,8 +2,11 @@ package dev.anvil.gateway.minio;
 
 import dev.anvil.gateway.cache.CredentialLookup;
 import dev.anvil.gateway.query.AwsQueryApi;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -18,5 +21,12 @@ class MinioAdminConfiguration {
     MinioAdminApi minioAdminApi(AwsQueryApi iamApi, CredentialLookup credentials, AdminInfoOperation servers) {
         return new MinioAdminOperations(
                 iamApi, credentials, new PayloadCipher(new SecureRandom(), MAX_WAIT_FOR_KEY), servers);
+    }
+
+    @Bean
+    @ConditionalOnBooleanProperty("anvil.gateway.api.admin")
+    MinioMetricsEndpoint minioMetricsEndpoint(
+            CredentialLookup credentials, ObjectProvider<PrometheusMeterRegistry> registry, InstantSource clock) {
+        return new MinioMetricsEndpoint(credentials, () -> registry.getObject().scrape(), clock);
     }
 }

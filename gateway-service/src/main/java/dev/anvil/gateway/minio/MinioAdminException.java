@@ -3,11 +3,16 @@ package dev.anvil.gateway.minio;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.s3.error.S3ErrorException;
+import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An error that is reported to a client of MinIO's administration API, with the codes that its clients know. */
 public final class MinioAdminException extends RuntimeException {
     private static final JsonMapper JSON = new JsonMapper();
+
+    /** The operations whose error documents MinIO's library discards before it reads them. */
+    private static final Pattern DISCARDS_DOCUMENT = Pattern.compile(
+            "/minio/admin/v[34]/(trace|metrics|healthinfo|inspect-data|export-iam|export-bucket-metadata)");
 
     private final int status;
     private final String code;
@@ -30,6 +35,14 @@ public final class MinioAdminException extends RuntimeException {
     /** Clients can administer an installation only through gateways that permit it. */
     public static MinioAdminException disabled() {
         return notImplemented("This gateway does not offer administration. Set ANVIL_ADMIN_API=true to enable it.");
+    }
+
+    static MinioAdminException notAnAdministrator() {
+        return new MinioAdminException(
+                403,
+                "AccessDenied",
+                "This operation requires the admin role super-admin, which policies with admin:* do not grant."
+                        + " Other users can create, list and remove their own access keys.");
     }
 
     static MinioAdminException noSuchAccessKey(String id) {
@@ -70,15 +83,21 @@ public final class MinioAdminException extends RuntimeException {
         return code;
     }
 
-    /** Returns the response to a request for this path. */
+    /**
+     * Returns the response to a request for this path. Where MinIO's library would report "unexpected end of JSON
+     * input", the message is repeated in a trailer. Go's HTTP client refuses the name of this trailer, and its error,
+     * which quotes the whole line, is the only text from the server that {@code mc} prints for these operations.
+     */
     public S3Response response(String path, String requestId) {
-        return S3Response.status(status)
-                .header("Content-Type", "application/json")
-                .text(JSON.createObjectNode()
-                        .put("Code", code)
-                        .put("Message", getMessage())
-                        .put("Resource", path)
-                        .put("RequestId", requestId)
-                        .toString());
+        S3Response response = S3Response.status(status).header("Content-Type", "application/json");
+        String document = JSON.createObjectNode()
+                .put("Code", code)
+                .put("Message", getMessage())
+                .put("Resource", path)
+                .put("RequestId", requestId)
+                .toString();
+        return status == 501 && DISCARDS_DOCUMENT.matcher(path).matches()
+                ? response.text(document, new S3Response.Header("(" + code + ")", String.valueOf(getMessage())))
+                : response.text(document);
     }
 }

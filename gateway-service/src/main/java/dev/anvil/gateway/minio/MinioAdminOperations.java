@@ -8,13 +8,19 @@ import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.model.AdminRole;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The operations of MinIO's administration API. Only administrators of the installation can use them. */
+/**
+ * The operations of MinIO's administration API. Only administrators of the installation can use them, except those for
+ * a user's own access keys.
+ */
 final class MinioAdminOperations implements MinioAdminApi {
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -31,8 +37,20 @@ final class MinioAdminOperations implements MinioAdminApi {
             entry("get-bucket-quota", "Use `anvil admin buckets show`."),
             entry("export-iam", "Use `aws iam get-account-authorization-details`."),
             entry("import-iam", "Use `anvil admin import-minio`."),
-            entry("trace", "Anvil writes an access log."),
+            entry("export-bucket-metadata", "Read each setting with its own command, such as `mc ilm rule export`."),
+            entry("trace", "Use the access log, or the recent requests in the console."),
             entry("log", "Use `anvil logs`."));
+
+    /** {@link AccessKeyOperations} limits other callers than administrators to their own access keys. */
+    private static final Set<String> FOR_ALL_USERS = Set.of(
+            "PUT add-service-account",
+            "DELETE delete-service-account",
+            "GET info-service-account",
+            "GET info-access-key",
+            "GET list-service-accounts",
+            "GET list-access-keys-bulk");
+
+    private static final Duration MAX_WAIT_OF_USERS = Duration.ofSeconds(5);
 
     private interface Operation {
         S3Response execute(MinioAdminCallContext call);
@@ -42,6 +60,9 @@ final class MinioAdminOperations implements MinioAdminApi {
     private final AwsQueryApi iam;
     private final CredentialLookup credentials;
     private final PayloadCipher cipher;
+
+    /** The cipher derives one key at a time. Users take turns, so that they cannot keep administrators from it. */
+    private final Semaphore turnOfUsers = new Semaphore(1, true);
 
     MinioAdminOperations(
             AwsQueryApi iam, CredentialLookup credentials, PayloadCipher cipher, AdminInfoOperation servers) {
@@ -110,19 +131,23 @@ final class MinioAdminOperations implements MinioAdminApi {
 
     @Override
     public S3Response execute(MinioAdminRequest request) {
-        // Before anything else, so that other callers learn nothing.
-        if (!isAdministrator(request.key().owner())) {
-            throw new MinioAdminException(
-                    403,
-                    "AccessDenied",
-                    "MinIO's administration API requires an access key with the admin role super-admin.");
-        }
         Operation operation = operations.get(request.operation());
         if (operation == null) {
             throw MinioAdminException.notImplemented("Anvil does not support the operation '" + request.operation()
                     + "' of MinIO's administration API." + alternative(request.operation()));
         }
-        return operation.execute(new MinioAdminCallContext(request, iam, cipher));
+        if (isAdministrator(request.key().owner())) {
+            return operation.execute(new MinioAdminCallContext(request, true, iam, cipher));
+        }
+        if (!FOR_ALL_USERS.contains(request.operation())) {
+            throw MinioAdminException.notAnAdministrator();
+        }
+        PayloadCipher.acquire(turnOfUsers, MAX_WAIT_OF_USERS);
+        try {
+            return operation.execute(new MinioAdminCallContext(request, false, iam, cipher));
+        } finally {
+            turnOfUsers.release();
+        }
     }
 
     private boolean isAdministrator(Caller.App caller) {

@@ -46,7 +46,7 @@ final class PayloadCipher {
     private static final int PBKDF2_ITERATIONS = 8_192;
 
     /** Argon2 needs 64 MiB of heap, so only one key is derived at a time. */
-    private final Semaphore derivations = new Semaphore(1);
+    private final Semaphore derivations = new Semaphore(1, true);
 
     private final SecureRandom random;
     private final Duration maxWait;
@@ -122,15 +122,20 @@ final class PayloadCipher {
                 Arrays.copyOfRange(header, SALT_BYTES + 1, HEADER_BYTES));
     }
 
-    private byte[] deriveKey(String secret, byte[] salt, Algorithm algorithm) throws GeneralSecurityException {
+    /** @throws MinioAdminException if no permit becomes available in time */
+    static void acquire(Semaphore permits, Duration maxWait) {
         try {
-            if (!derivations.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!permits.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new MinioAdminException(503, "SlowDown", "Too many requests to the administration API.");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new MinioAdminException(503, "ServiceUnavailable", "The gateway is stopping.");
         }
+    }
+
+    private byte[] deriveKey(String secret, byte[] salt, Algorithm algorithm) throws GeneralSecurityException {
+        acquire(derivations, maxWait);
         try {
             return algorithm == Algorithm.PBKDF2_AES_GCM ? pbkdf2(secret, salt) : argon2(secret, salt);
         } finally {

@@ -45,8 +45,7 @@ final class PolicyOperations {
     /** Creates a policy, or replaces its document. */
     static void add(MinioAdminCallContext call) {
         String name = call.required("name");
-        // Without white space, which would count towards the maximum size.
-        String document = call.body(JsonNode.class).toString();
+        String document = MinioPolicyConverter.toIam(call.body(JsonNode.class));
         XmlElement existing = all(call).get(name);
         if (existing == null) {
             call.execute(

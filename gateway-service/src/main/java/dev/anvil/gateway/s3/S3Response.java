@@ -30,7 +30,8 @@ public record S3Response(int status, List<Header> headers, Body body) {
 
         record Xml(Consumer<XmlWriter> document) implements Body {}
 
-        record Text(String text) implements Body {}
+        /** @param trailer a field that follows the body, which is then sent in chunks */
+        record Text(String text, @Nullable Header trailer) implements Body {}
 
         /**
          * A streamed body. A failure after the first byte closes the connection.
@@ -110,7 +111,11 @@ public record S3Response(int status, List<Header> headers, Body body) {
     }
 
     public S3Response text(String text) {
-        return new S3Response(status, headers, new Body.Text(text));
+        return new S3Response(status, headers, new Body.Text(text, null));
+    }
+
+    public S3Response text(String text, Header trailer) {
+        return new S3Response(status, headers, new Body.Text(text, trailer));
     }
 
     public S3Response stream(long length, Writer writer) {

@@ -194,8 +194,43 @@ class IamApiTest {
                 .find("ASIA", tokens.issue(session).orElseThrow())
                 .owner();
         assertThat(error(caller, "CreateAccessKey")).isEqualTo("AccessDenied");
+        assertThat(error(caller, "CreateOwnAccessKey")).isEqualTo("AccessDenied");
         assertThat(error(caller, "CreateUser", "UserName", "bob")).isEqualTo("AccessDenied");
         assertThat(error(caller, "GetUser")).isEmpty();
+    }
+
+    @Test
+    void usersManageTheirOwnAccessKeysUnlessAPolicyDeniesIt() {
+        Map.of(
+                        "CreateOwnAccessKey", List.of("iam:CreateAccessKey", "admin:CreateServiceAccount", "admin:*"),
+                        "DeleteOwnAccessKey", List.of("iam:DeleteAccessKey", "admin:RemoveServiceAccount"),
+                        "ListOwnAccessKeys", List.of("iam:ListAccessKeys", "admin:ListServiceAccounts"))
+                .forEach((action, names) -> {
+                    assertThat(api.actions()).doesNotContain(action);
+                    assertThat(error(user("eve", null, READ), action)).isEmpty();
+                    assertThat(error(keys.ownerOf(credential(ALL, "eve", null, ALL)), action))
+                            .isEqualTo("AccessDenied");
+                    for (String name : names) {
+                        String denial = allow(name, "*").replace("Allow", "Deny");
+                        assertThat(error(user("eve", null, ALL, denial), action))
+                                .isEqualTo("AccessDenied");
+                        assertThat(error(user("eve", denial, ALL), action)).isEqualTo("AccessDenied");
+                    }
+                });
+        assertThat(error(user("eve", null), "CreateOwnAccessKey", "PolicyDocument", "{}"))
+                .isEqualTo("MalformedPolicyDocument");
+    }
+
+    @Test
+    void policyCanLimitTheLifetimeOfOwnAccessKeys() {
+        Caller caller = user("eve", null, """
+                {"Statement": {"Effect": "Deny", "Action": "admin:CreateServiceAccount", "Resource": "*",
+                "Condition": {"NumericGreaterThan": {"svc:DurationSeconds": "3600"}}}}""");
+        assertThat(error(caller, "CreateOwnAccessKey", "Expires", "1970-01-01T01:00:00Z"))
+                .isEmpty();
+        assertThat(error(caller, "CreateOwnAccessKey", "Expires", "1970-01-01T01:00:01Z"))
+                .isEqualTo("AccessDenied");
+        assertThat(error(caller, "CreateOwnAccessKey")).isEqualTo("AccessDenied");
     }
 
     @Test

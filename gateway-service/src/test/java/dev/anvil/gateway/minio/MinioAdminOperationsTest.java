@@ -144,21 +144,59 @@ class MinioAdminOperationsTest {
                 cipher.decrypt(SECRET, response.getBytes(StandardCharsets.ISO_8859_1)), StandardCharsets.UTF_8);
     }
 
-    /** They also do not learn which operations and users exist. */
+    /** They also do not learn which users exist. */
     @ParameterizedTest
     @EnumSource(
             value = AdminRole.class,
             names = {"NONE", "READ_ONLY_VIEWER"})
     void othersThanAdministratorsAreRefusedBeforeAnythingElse(AdminRole other) throws IOException {
         role = other;
-        for (String operation : new String[] {"GET list-users", "PUT add-user", "GET info", "GET unknown"}) {
+        for (String operation :
+                new String[] {"GET list-users", "PUT add-user", "GET info", "POST update-service-account"}) {
             assertThat(call(operation, "accessKey=bob", "")).as(operation).isEqualTo("AccessDenied");
         }
         assertThat(iam.calls).isZero();
     }
 
     @Test
-    void unknownOperationsAreNotImplemented() throws IOException {
+    void usersReachOnlyTheirOwnAccessKeys() throws IOException {
+        role = AdminRole.NONE;
+        assertThat(callEncrypted("PUT add-service-account", "", "{'targetUser':'bob'}"))
+                .isEqualTo("AccessDenied");
+        assertThat(call("GET list-service-accounts", "user=bob", "")).isEqualTo("AccessDenied");
+        assertThat(call("GET list-access-keys-bulk", "users=bob", "")).isEqualTo("AccessDenied");
+        assertThat(call("GET list-access-keys-bulk", "all=true", "")).isEqualTo("AccessDenied");
+        assertThat(iam.calls).isZero();
+
+        iam.results.put(
+                "ListOwnAccessKeys",
+                list("AccessKeys", "<UserName>acme-app</UserName><AccessKeyId>tool</AccessKeyId>"));
+        callEncrypted("PUT add-service-account", "", "{'accessKey':'tool','secretKey':'toolsecret'}");
+        assertThat(decrypted(call("GET list-access-keys-bulk", "", ""))).contains("\"accessKey\":\"tool\"");
+        call("DELETE delete-service-account", "accessKey=tool", "");
+        assertThat(iam.changes)
+                .containsExactly(
+                        "CreateOwnAccessKey{AccessKeyId=tool, CreatorAccessKeyId=KEY, SecretAccessKey=toolsecret}",
+                        "DeleteOwnAccessKey{AccessKeyId=tool}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'Effect':'Allow','Action':['admin:*','kms:*']                  | ,'Resource':['*']
+            'Effect':'Deny','Action':'admin:*','Resource':'arn:aws:s3:::a' | ,'Resource':['*']
+            'Effect':'Allow','Action':'admin:*','Resource':'arn:aws:s3:::a'| ,'Resource':'arn:aws:s3:::a'
+            'Effect':'Allow','Action':['admin:*','s3:*']                   | 's3:*']
+            'Effect':'Allow','NotAction':'admin:*'                         | 'admin:*'
+            """)
+    void onlyStatementsAboutTheAdministrationGetAllResources(String statement, String end) throws IOException {
+        call("PUT add-canned-policy", "name=ours", "{'Statement':[{" + statement + "}]}");
+        assertThat(iam.changes).singleElement().asString().contains(end.replace('\'', '"') + "}]}");
+    }
+
+    @ParameterizedTest
+    @EnumSource(AdminRole.class)
+    void unknownOperationsAreNotImplemented(AdminRole any) throws IOException {
+        role = any;
         assertThat(call("GET top/locks", "", "")).isEqualTo("NotImplemented");
         assertThat(call("POST add-user", "accessKey=bob", "")).isEqualTo("NotImplemented");
     }

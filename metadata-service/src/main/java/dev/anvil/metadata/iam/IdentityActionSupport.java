@@ -52,19 +52,16 @@ final class IdentityActionSupport {
 
     /** Returns the user with the given name, or the calling user if there is no name. */
     Identity userOrCaller(IamCall call) {
-        return call.has("UserName")
-                ? get(call, IdentityKind.USER)
-                : caller(call)
-                        .orElseThrow(() -> new IamFailure(
-                                IamErrorCode.VALIDATION_ERROR,
-                                "Must specify userName when calling with non-User credentials"));
+        return call.has("UserName") ? get(call, IdentityKind.USER) : caller(call);
     }
 
-    private Optional<Identity> caller(IamCall call) {
-        return call.userId().isEmpty()
-                ? Optional.empty()
-                : rows.findByUniqueId(call.userId())
-                        .filter(user -> user.tenantId().equals(call.tenant()));
+    Identity caller(IamCall call) {
+        return Optional.of(call.userId())
+                .filter(id -> !id.isEmpty())
+                .flatMap(rows::findByUniqueId)
+                .filter(user -> user.tenantId().equals(call.tenant()))
+                .orElseThrow(() -> new IamFailure(
+                        IamErrorCode.VALIDATION_ERROR, "Must specify userName when calling with non-User credentials"));
     }
 
     /**

@@ -22,11 +22,19 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * What MinIO's administration API can do and that of IAM cannot. Clients of IAM cannot call these actions; the gateway
- * calls them for administrators of the installation.
+ * calls them for administrators of the installation, and those for a user's own access keys for all users.
  */
 @GlobalComponent
 final class MinioAdminActions implements IamActionFamily {
     private static final int MAX_TEXT = 256;
+
+    /** A user with this many access keys cannot create another one itself. */
+    static final int MAX_OWN_KEYS = 100;
+
+    /** The oldest access key is the one that an administrator gave to the user, which cannot delete it. */
+    private static final String IS_FURTHER_KEY = """
+            exists (select from access_key older where older.user_id = access_key.user_id
+                and (older.created, older.access_key_id) < (access_key.created, access_key.access_key_id))""";
 
     private final IdentityActionSupport identities;
     private final AccessKeyStore keys;
@@ -51,7 +59,10 @@ final class MinioAdminActions implements IamActionFamily {
     public Map<String, IamActionHandler> actions() {
         return Map.ofEntries(
                 entry("ImportAccessKey", this::importKey),
-                entry("ListAccountAccessKeys", this::listKeys),
+                entry("ListAccountAccessKeys", this::listAccountKeys),
+                entry("CreateOwnAccessKey", this::createOwnKey),
+                entry("ListOwnAccessKeys", this::listOwnKeys),
+                entry("DeleteOwnAccessKey", (call, _) -> deleteOwnKey(call)),
                 entry("SetUserStatus", (call, _) -> setStatus(call)),
                 entry("RemoveUser", (call, _) -> remove(call)));
     }
@@ -62,13 +73,95 @@ final class MinioAdminActions implements IamActionFamily {
      */
     private void importKey(IamCall call, IamXmlWriter result) {
         Identity user = identities.lockForChange(call);
-        String id = call.has("AccessKeyId")
+        store(call, result, user, keyId(call));
+        finishChange(user);
+    }
+
+    /** Creates an access key for the calling user, which expires no later than the one that signed the request. */
+    private void createOwnKey(IamCall call, IamXmlWriter result) {
+        Identity user = lockCaller(call);
+        Optional<Instant> latestExpiry = expiryOfCreator(user, call.name("CreatorAccessKeyId"));
+        String id = keyId(call);
+        // The key with the name of its user does not appear in listings.
+        if (id.equals(user.name()) || ownerOf(id).isPresent()) {
+            throw new IamFailure(IamErrorCode.ENTITY_ALREADY_EXISTS, "The access key id " + id + " is in use.");
+        }
+        long count = jdbc.sql("select count(*) from access_key where user_id = ?")
+                .param(user.identityId())
+                .query(Long.class)
+                .single();
+        if (count >= MAX_OWN_KEYS) {
+            throw new IamFailure(
+                    IamErrorCode.LIMIT_EXCEEDED,
+                    "The user has " + count + " access keys, including expired ones. Remove one of them first.");
+        }
+        store(call, result, user, id);
+        call.audited().put("AccessKeyId", id);
+        latestExpiry.ifPresent(time -> result.time(
+                "Expires",
+                jdbc.sql("""
+                                update access_key set valid_until = least(valid_until, ?) where access_key_id = ?
+                                returning valid_until""")
+                        .params(Timestamp.from(time), id)
+                        .query(Timestamp.class)
+                        .single()
+                        .toInstant()));
+        changes.identityChanged(user.identityId());
+    }
+
+    /** The lock orders the change with one that disables the user. */
+    private Identity lockCaller(IamCall call) {
+        Identity user = identities.caller(call);
+        identities.requireControl(call, user);
+        jdbc.sql("select 1 from identity where identity_id = ? for update")
+                .param(user.identityId())
+                .query(Integer.class)
+                .list();
+        return user;
+    }
+
+    private record CreatorRow(@Nullable Instant expires) {}
+
+    /** Gateways cache access keys, so the key may have been disabled or limited since it was verified. */
+    private Optional<Instant> expiryOfCreator(Identity user, String id) {
+        CreatorRow creator = jdbc.sql("""
+                        select valid_until as expires from access_key
+                        where user_id = ? and access_key_id = ? and enabled and policy is null""")
+                .params(user.identityId(), id)
+                .query(CreatorRow.class)
+                .optional()
+                .orElseThrow(() -> new IamFailure(
+                        IamErrorCode.ACCESS_DENIED, "The access key " + id + " was deleted, disabled or limited."));
+        return Optional.ofNullable(creator.expires());
+    }
+
+    private void deleteOwnKey(IamCall call) {
+        Identity user = lockCaller(call);
+        String id = call.name("AccessKeyId");
+        int deleted = jdbc.sql("delete from access_key where user_id = ? and access_key_id = ? and " + IS_FURTHER_KEY)
+                .params(user.identityId(), id)
+                .update();
+        if (deleted == 0) {
+            throw new IamFailure(IamErrorCode.NO_SUCH_ENTITY, "The Access Key with id " + id + " cannot be found.");
+        }
+        changes.identityChanged(user.identityId());
+    }
+
+    private static String keyId(IamCall call) {
+        return call.has("AccessKeyId")
                 ? call.name("AccessKeyId")
                 : ClientId.create().value();
-        Optional<UUID> owner = jdbc.sql("select user_id from access_key where access_key_id = ?")
+    }
+
+    private Optional<UUID> ownerOf(String id) {
+        return jdbc.sql("select user_id from access_key where access_key_id = ?")
                 .param(id)
                 .query(UUID.class)
                 .optional();
+    }
+
+    private void store(IamCall call, IamXmlWriter result, Identity user, String id) {
+        Optional<UUID> owner = ownerOf(id);
         if (owner.isPresent() && !owner.get().equals(user.identityId())) {
             throw invalid("The access key id " + id + " belongs to a different user.");
         }
@@ -89,7 +182,6 @@ final class MinioAdminActions implements IamActionFamily {
         setLimit(call, id, "Label", "label", MAX_TEXT);
         setLimit(call, id, "Description", "description", MAX_TEXT);
         setExpiry(call, id);
-        finishChange(user);
     }
 
     private void storeSecret(Identity user, String id, String secret, boolean isNew) {
@@ -141,8 +233,16 @@ final class MinioAdminActions implements IamActionFamily {
             @Nullable String description,
             @Nullable String policy) {}
 
+    private void listAccountKeys(IamCall call, IamXmlWriter result) {
+        listKeys(call, result, call.optional("UserName").orElse(""), "true");
+    }
+
+    private void listOwnKeys(IamCall call, IamXmlWriter result) {
+        listKeys(call, result, identities.caller(call).name(), IS_FURTHER_KEY);
+    }
+
     /** Lists the access keys of all users, of one user, or only one key. Only the latter includes its policy. */
-    private void listKeys(IamCall call, IamXmlWriter result) {
+    private void listKeys(IamCall call, IamXmlWriter result, String user, String condition) {
         String id = call.optional("AccessKeyId").orElse("");
         IamPageRequest page = call.page();
         page.write(
@@ -152,13 +252,13 @@ final class MinioAdminActions implements IamActionFamily {
                     select name, access_key_id as id, enabled, access_key.created, valid_until as expires, label,
                         access_key.description, case when :key = '' then left(policy, 0) else policy end as policy
                     from access_key join identity on identity_id = user_id
-                    where tenant_id = :tenant and access_key_id > :after
+                    where tenant_id = :tenant and access_key_id > :after and %s
                         and (:user = '' or upper(name) = upper(:user)) and (:key = '' or access_key_id = :key)
                     order by access_key_id limit :limit\
-                    """)
+                    """.formatted(condition))
                         .param("tenant", call.tenant())
                         .param("after", page.after())
-                        .param("user", call.optional("UserName").orElse(""))
+                        .param("user", user)
                         .param("key", id)
                         .param("limit", page.rows())
                         .query(MinioAccessKeyRow.class)

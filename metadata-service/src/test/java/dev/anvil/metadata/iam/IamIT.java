@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class IamIT {
@@ -227,6 +228,70 @@ class IamIT {
         assertThat(lookUp(id).getKeyPolicy()).isEmpty();
         assertThat(lookUp(id).getClientSecret()).isEqualTo(credential.getClientSecret());
         assertThat(lookUp(id).getApp().getExpiresMillis()).isPositive();
+    }
+
+    private IamResponse createOwnKey(String creator, String... parameters) {
+        return request(
+                lookUp(creator).getUserId(),
+                "CreateOwnAccessKey",
+                Stream.concat(Stream.of("CreatorAccessKeyId", creator), Stream.of(parameters))
+                        .toArray(String[]::new));
+    }
+
+    @Test
+    void userListsAndDeletesOnlyItsOwnFurtherAccessKeys() {
+        String first = createApp("self", false, AdminRole.ADMIN_ROLE_NONE);
+        String foreign = textOf(
+                createOwnKey(createApp("neighbour", false, AdminRole.ADMIN_ROLE_NONE))
+                        .getResult(),
+                "AccessKeyId");
+        String user = lookUp(first).getUserId();
+        String second = textOf(createOwnKey(first).getResult(), "AccessKeyId");
+        assertThat(lookUp(second).getUserId()).isEqualTo(user);
+        assertThat(request(user, "ListOwnAccessKeys", "UserName", "neighbour").getResult())
+                .contains(second)
+                .doesNotContain(first, foreign);
+
+        for (String other : List.of(first, foreign)) {
+            assertThat(request(user, "DeleteOwnAccessKey", "AccessKeyId", other).getErrorCode())
+                    .isEqualTo("NoSuchEntity");
+        }
+        for (String used : List.of(first, foreign, "self")) {
+            assertThat(createOwnKey(second, "AccessKeyId", used).getErrorCode()).isEqualTo("EntityAlreadyExists");
+        }
+        assertThat(createOwnKey(first, "UserName", "neighbour").getErrorCode()).isEqualTo("ValidationError");
+        assertThat(request(user, "DeleteOwnAccessKey", "AccessKeyId", second).getErrorCode())
+                .isEmpty();
+        assertThat(request(user, "ListOwnAccessKeys").getResult()).doesNotContain(second);
+    }
+
+    @Test
+    void ownAccessKeyDoesNotOutliveOrEscapeItsCreator() {
+        String first = createApp("limited", false, AdminRole.ADMIN_ROLE_NONE);
+        String end = "2100-01-01T00:00:00Z";
+        String expiring = textOf(createOwnKey(first, "Expires", end).getResult(), "AccessKeyId");
+        Map.of("", end, "2200-01-01T00:00:00Z", end, "2090-01-01T00:00:00Z", "2090-01-01T00:00:00Z")
+                .forEach((requested, expected) -> {
+                    String created =
+                            createOwnKey(expiring, "Expires", requested).getResult();
+                    assertThat(Instant.parse(textOf(created, "Expires"))).isEqualTo(expected);
+                    assertThat(lookUp(textOf(created, "AccessKeyId")).getApp().getExpiresMillis())
+                            .isEqualTo(Instant.parse(expected).toEpochMilli());
+                });
+
+        String withPolicy = textOf(createOwnKey(first, "PolicyDocument", ALLOW).getResult(), "AccessKeyId");
+        assertThat(createOwnKey(withPolicy).getErrorCode()).isEqualTo("AccessDenied");
+        call("SetUserStatus", "UserName", "limited", "Status", "Inactive");
+        assertThat(createOwnKey(first).getErrorCode()).isEqualTo("AccessDenied");
+    }
+
+    @Test
+    void ownAccessKeysAreLimitedInNumber() {
+        String first = createApp("collector", false, AdminRole.ADMIN_ROLE_NONE);
+        for (int i = 1; i < MinioAdminActions.MAX_OWN_KEYS; i++) {
+            assertThat(createOwnKey(first).getErrorCode()).isEmpty();
+        }
+        assertThat(createOwnKey(first).getErrorCode()).isEqualTo("LimitExceeded");
     }
 
     @Test
