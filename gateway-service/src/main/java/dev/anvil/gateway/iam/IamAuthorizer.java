@@ -100,10 +100,12 @@ final class IamAuthorizer {
 
     /** Actions with the parameter {@code Tags}. */
     private static final Set<String> TAG_CHANGES = Set.of(
+            "CreateInstanceProfile",
             "CreateOpenIDConnectProvider",
             "CreatePolicy",
             "CreateRole",
             "CreateUser",
+            "TagInstanceProfile",
             "TagOpenIDConnectProvider",
             "TagPolicy",
             "TagRole",
@@ -373,6 +375,8 @@ final class IamAuthorizer {
                         ? prefix + "policy" + path
                                 + request.parameter("PolicyName").orElse("")
                         : named.orElse("");
+            // Only the request that creates a profile has its path, and profiles are not looked up.
+            case INSTANCE_PROFILE -> prefix + "instance-profile/" + named.orElse("");
             case PROVIDER, SOURCE -> named.orElse("");
             case ALL -> "*";
         };

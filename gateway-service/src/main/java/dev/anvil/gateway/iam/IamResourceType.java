@@ -106,6 +106,17 @@ enum IamResourceType {
             "TagOpenIDConnectProvider",
             "UntagOpenIDConnectProvider",
             "UpdateOpenIDConnectProviderThumbprint"),
+    INSTANCE_PROFILE(
+            null,
+            "InstanceProfileName",
+            "AddRoleToInstanceProfile",
+            "CreateInstanceProfile",
+            "DeleteInstanceProfile",
+            "GetInstanceProfile",
+            "ListInstanceProfileTags",
+            "RemoveRoleFromInstanceProfile",
+            "TagInstanceProfile",
+            "UntagInstanceProfile"),
     /** The user, group or role whose policies are evaluated. */
     SOURCE(null, "PolicySourceArn", "SimulatePrincipalPolicy"),
     /** Actions whose permission is not limited to a resource. */
@@ -120,6 +131,7 @@ enum IamResourceType {
             "GetAccountSummary",
             "ListAccountAliases",
             "ListGroups",
+            "ListInstanceProfiles",
             "ListOpenIDConnectProviders",
             "ListPolicies",
             "ListRoles",

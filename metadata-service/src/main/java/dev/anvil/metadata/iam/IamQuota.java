@@ -7,6 +7,7 @@ enum IamQuota {
     USERS("UsersQuota", 5_000),
     GROUPS("GroupsQuota", 300),
     ROLES("RolesQuota", 1_000),
+    INSTANCE_PROFILES("InstanceProfilesQuota", 1_000),
     POLICIES("PoliciesQuota", 1_500),
     PROVIDERS("ProvidersQuota", 100),
     ACCESS_KEYS_PER_USER("AccessKeysPerUserQuota", 2),

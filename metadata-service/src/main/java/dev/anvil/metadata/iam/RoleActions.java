@@ -8,7 +8,6 @@ import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -22,6 +21,7 @@ final class RoleActions implements IamActionFamily {
 
     private final IdentityActionSupport identities;
     private final TagAndBoundaryActions attributes;
+    private final InstanceProfileActions profiles;
     private final JdbcClient jdbc;
     private final IdentityChangeNotifier changes;
     private final InstantSource clock;
@@ -29,11 +29,13 @@ final class RoleActions implements IamActionFamily {
     RoleActions(
             IdentityActionSupport identities,
             TagAndBoundaryActions attributes,
+            InstanceProfileActions profiles,
             @Global JdbcClient jdbc,
             IdentityChangeNotifier changes,
             InstantSource clock) {
         this.identities = identities;
         this.attributes = attributes;
+        this.profiles = profiles;
         this.jdbc = jdbc;
         this.changes = changes;
         this.clock = clock;
@@ -48,9 +50,7 @@ final class RoleActions implements IamActionFamily {
                 entry("UpdateRole", (call, _) -> update(call)),
                 entry("UpdateRoleDescription", this::updateDescription),
                 entry("UpdateAssumeRolePolicy", this::updateTrustPolicy),
-                entry("DeleteRole", (call, _) -> identities.delete(role(call))),
-                // Clients call it before they delete a role. Instance profiles are part of EC2.
-                entry("ListInstanceProfilesForRole", this::listInstanceProfiles));
+                entry("DeleteRole", (call, _) -> delete(role(call))));
     }
 
     private Identity role(IamCall call) {
@@ -114,8 +114,8 @@ final class RoleActions implements IamActionFamily {
         changes.identityChanged(role.identityId());
     }
 
-    private void listInstanceProfiles(IamCall call, IamXmlWriter result) {
-        Identity _ = role(call);
-        result.texts("InstanceProfiles", List.of()).text("IsTruncated", false);
+    private void delete(Identity role) {
+        profiles.requireNoProfile(role);
+        identities.delete(role);
     }
 }

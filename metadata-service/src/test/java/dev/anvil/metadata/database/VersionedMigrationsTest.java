@@ -29,6 +29,9 @@ class VersionedMigrationsTest {
             entry("global/V7__deleted_buckets.sql", "b84e009955b9ff0fc47543c25a7c6643bc31be0902acdf3edf3c4b1e88a882da"),
             entry("global/V8__rebalance_tasks.sql", "5b853e2ebb238b41899a1419590c43d95ab89a98b3b19c0ffbe28c0efff971ce"),
             entry("global/V9__short_forms.sql", "9d9f59761e161ae5d5f24ddf8cf6f5fd521035d68c084fabbd512ca0209037d5"),
+            entry(
+                    "global/V11__instance_profiles.sql",
+                    "5ce168541987772838ea2d3b37c936714f53afc55df902d77b1bb980263d3e68"),
             entry("regional/V1__tables.sql", "b58eaef4669d7bb6c0a1c8895d75be66d094cc9b6650979442fb1ee48d77bda6"),
             entry("regional/V2__replication.sql", "abea57b39ec2c67a1d1fa3572dee47d1ce914737c079a808a7f9c4bd02900ed8"),
             entry("regional/V3__events.sql", "3eab345d4ac25217ce7ac2e26edac89d75a01826f30de8b871e7d5de019c9797"),

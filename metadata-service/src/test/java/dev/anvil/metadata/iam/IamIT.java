@@ -104,6 +104,41 @@ class IamIT {
     }
 
     @Test
+    void instanceProfileContainsOneRoleUntilItIsRemoved() {
+        String name = "InstanceProfileName";
+        call("CreateRole", "RoleName", "web", "AssumeRolePolicyDocument", "{}");
+        call("CreateRole", "RoleName", "other", "AssumeRolePolicyDocument", "{}");
+        assertThat(error("GetInstanceProfile", name, "web")).isEqualTo("NoSuchEntity");
+        String created = call("CreateInstanceProfile", name, "web", "Path", "/a/", "Tags.member.1.Key", "team");
+        assertThat(textOf(created, "Arn"))
+                .isEqualTo("arn:aws:iam::" + account.getAccountId() + ":instance-profile/a/web");
+        assertThat(error("CreateInstanceProfile", name, "WEB")).isEqualTo("EntityAlreadyExists");
+        assertThat(call("ListInstanceProfileTags", name, "web")).contains("<Key>team<");
+
+        call("AddRoleToInstanceProfile", name, "web", "RoleName", "web");
+        assertThat(textOf(call("GetInstanceProfile", name, "web"), "RoleName")).isEqualTo("web");
+        assertThat(textOf(call("ListInstanceProfilesForRole", "RoleName", "web"), name))
+                .isEqualTo("web");
+        assertThat(call("ListInstanceProfilesForRole", "RoleName", "other")).doesNotContain(name);
+        assertThat(call("ListInstanceProfiles", "PathPrefix", "/a")).contains(name);
+        assertThat(call("ListInstanceProfiles", "PathPrefix", "/b")).doesNotContain(name);
+        assertThat(new IamIT().call("ListInstanceProfiles"))
+                .as("another account")
+                .doesNotContain(name);
+        assertThat(error("AddRoleToInstanceProfile", name, "web", "RoleName", "other"))
+                .isEqualTo("LimitExceeded");
+        assertThat(error("RemoveRoleFromInstanceProfile", name, "web", "RoleName", "other"))
+                .isEqualTo("NoSuchEntity");
+        assertThat(error("DeleteRole", "RoleName", "web")).isEqualTo("DeleteConflict");
+        assertThat(error("DeleteInstanceProfile", name, "web")).isEqualTo("DeleteConflict");
+
+        call("RemoveRoleFromInstanceProfile", name, "web", "RoleName", "web");
+        call("DeleteRole", "RoleName", "web");
+        call("DeleteInstanceProfile", name, "web");
+        assertThat(call("ListInstanceProfiles")).doesNotContain(name);
+    }
+
+    @Test
     void pagesOfLargeRolesEndAtASize() {
         List<String> names = IntStream.range(10, 50).mapToObj(i -> "role" + i).toList();
         // Each of these characters has nine in the response.
