@@ -174,17 +174,25 @@ final class SettingFormConverter {
     }
 
     private static Map<String, Object> encryption(MultiValueMap<String, String> form) {
+        Map<String, Object> rule = new LinkedHashMap<>();
         String algorithm = text(form, "algorithm");
-        if (algorithm.isEmpty()) {
-            return Map.of();
+        if (!algorithm.isEmpty()) {
+            rule.put("ApplyServerSideEncryptionByDefault", defaultEncryption(algorithm, form));
         }
+        if (form.containsKey("blockCustomerKeys")) {
+            rule.put("BlockedEncryptionTypes", Map.of("EncryptionType", List.of("SSE-C")));
+        }
+        return rule.isEmpty() ? Map.of() : Map.of("Rules", List.of(rule));
+    }
+
+    private static Map<String, Object> defaultEncryption(String algorithm, MultiValueMap<String, String> form) {
         Map<String, Object> byDefault = new LinkedHashMap<>();
         byDefault.put("SSEAlgorithm", algorithm);
         String key = text(form, "key");
         if (algorithm.equals("aws:kms") && !key.isEmpty()) {
             byDefault.put("KMSMasterKeyID", key);
         }
-        return Map.of("Rules", List.of(Map.of("ApplyServerSideEncryptionByDefault", byDefault)));
+        return byDefault;
     }
 
     private static Map<String, Object> tags(String lines) {

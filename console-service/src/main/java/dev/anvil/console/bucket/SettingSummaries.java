@@ -25,9 +25,11 @@ final class SettingSummaries {
             case LIFECYCLE -> FORMAT.count(list(document.get("Rules")).size(), "rule", "rules");
             case LOCK -> lock(find(document, "Rule", "DefaultRetention"));
             case ENCRYPTION ->
-                "AES256".equals(find(document, "Rules", "ApplyServerSideEncryptionByDefault", "SSEAlgorithm"))
-                        ? "With the key of the installation"
-                        : "With a named key";
+                switch (String.valueOf(find(document, "Rules", "ApplyServerSideEncryptionByDefault", "SSEAlgorithm"))) {
+                    case "AES256" -> "With the key of the installation";
+                    case "aws:kms" -> "With a named key";
+                    default -> "Only when the upload asks for it";
+                };
             case PUBLIC_ACCESS ->
                 isPublic
                         ? "Public: no access key is needed"

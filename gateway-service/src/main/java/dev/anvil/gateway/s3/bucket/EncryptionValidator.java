@@ -22,7 +22,7 @@ final class EncryptionValidator implements BucketSettingValidator {
     @Override
     public void checkFor(Bucket bucket, String normalized) {
         BucketEncryption.parse(normalized.getBytes(StandardCharsets.UTF_8))
-                .encryption()
-                .check(keys, bucket);
+                .byDefault()
+                .ifPresent(encryption -> encryption.check(keys, bucket));
     }
 }

@@ -12,17 +12,54 @@ import dev.anvil.s3.xml.XmlWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The default encryption of a bucket. */
-public record BucketEncryption(RequestedEncryption encryption, boolean bucketKey) {
-    private static final ParsedBucketSettingsCache<Optional<RequestedEncryption>> DEFAULTS =
+/**
+ * The encryption settings of a bucket.
+ *
+ * @param byDefault the encryption of objects whose requests specify none
+ * @param blockedType the type of encryption that new objects must not have, as the client has named it
+ */
+public record BucketEncryption(
+        Optional<RequestedEncryption> byDefault, boolean bucketKey, Optional<BlockedType> blockedType) {
+    private static final ParsedBucketSettingsCache<Optional<BucketEncryption>> SETTINGS =
             new ParsedBucketSettingsCache<>(bucket -> bucket.setting(BucketSetting.ENCRYPTION)
-                    .map(document ->
-                            parse(document.getBytes(StandardCharsets.UTF_8)).encryption()));
+                    .map(document -> parse(document.getBytes(StandardCharsets.UTF_8))));
+
+    /** The values of {@code BlockedEncryptionTypes}. */
+    public enum BlockedType {
+        NONE("NONE"),
+        SSE_C("SSE-C");
+
+        private final String text;
+
+        BlockedType(String text) {
+            this.text = text;
+        }
+
+        private static BlockedType of(XmlElement element) {
+            String text = element.text().strip();
+            return Stream.of(values())
+                    .filter(type -> type.text.equals(text))
+                    .findFirst()
+                    .orElseThrow(() ->
+                            new S3ErrorException(S3ErrorCode.MALFORMED_XML, "EncryptionType must be SSE-C or NONE."));
+        }
+    }
 
     /** Returns the encryption of objects whose requests specify none. */
     public static Optional<RequestedEncryption> defaultOf(Bucket bucket) {
-        return DEFAULTS.of(bucket);
+        return SETTINGS.of(bucket).flatMap(BucketEncryption::byDefault);
+    }
+
+    /** Refuses content that is encrypted with a key of the client, if the bucket blocks it. */
+    static void requireCustomerKeysAllowed(Bucket bucket) {
+        if (SETTINGS.of(bucket).flatMap(BucketEncryption::blockedType).equals(Optional.of(BlockedType.SSE_C))) {
+            throw new S3ErrorException(
+                    S3ErrorCode.ACCESS_DENIED,
+                    "The bucket " + bucket.name() + " blocks uploads with customer-provided keys (SSE-C)."
+                            + " Use another type of encryption.");
+        }
     }
 
     public static BucketEncryption parse(byte[] document) {
@@ -35,12 +72,21 @@ public record BucketEncryption(RequestedEncryption encryption, boolean bucketKey
             throw XmlReader.malformed();
         }
         XmlElement rule = rules.getFirst();
-        rule.refuse("BlockedEncryptionTypes", "Deny SSE-C by a bucket policy.");
         boolean bucketKey = rule.text("BucketKeyEnabled")
                 .map(String::strip)
                 .filter("true"::equalsIgnoreCase)
                 .isPresent();
-        XmlElement byDefault = rule.requiredChild("ApplyServerSideEncryptionByDefault");
+        Optional<RequestedEncryption> byDefault =
+                rule.child("ApplyServerSideEncryptionByDefault").map(element -> parseDefault(element, bucketKey));
+        Optional<BlockedType> blockedType =
+                rule.child("BlockedEncryptionTypes").flatMap(BucketEncryption::parseBlockedType);
+        if (byDefault.isEmpty() && blockedType.isEmpty()) {
+            throw XmlReader.malformed();
+        }
+        return new BucketEncryption(byDefault, bucketKey, blockedType);
+    }
+
+    private static RequestedEncryption parseDefault(XmlElement byDefault, boolean bucketKey) {
         Optional<String> key =
                 byDefault.text("KMSMasterKeyID").map(String::strip).filter(name -> !name.isEmpty());
         return switch (byDefault.text("SSEAlgorithm").map(String::strip).orElse("")) {
@@ -50,26 +96,47 @@ public record BucketEncryption(RequestedEncryption encryption, boolean bucketKey
                             S3ErrorCode.INVALID_ARGUMENT,
                             "a KMSMasterKeyID is not applicable if the default sse algorithm is not aws:kms");
                 }
-                yield new BucketEncryption(new RequestedEncryption.SseS3(), bucketKey);
+                yield new RequestedEncryption.SseS3();
             }
-            case EncryptionHeaders.KMS ->
-                new BucketEncryption(new RequestedEncryption.SseKms(key, EncryptionContext.NONE, bucketKey), bucketKey);
+            case EncryptionHeaders.KMS -> new RequestedEncryption.SseKms(key, EncryptionContext.NONE, bucketKey);
             case EncryptionHeaders.KMS_DSSE -> throw EncryptionHeaders.dsseNotImplemented();
             default -> throw XmlReader.malformed();
         };
     }
 
+    private static Optional<BlockedType> parseBlockedType(XmlElement blocked) {
+        List<BlockedType> types = blocked.children("EncryptionType").stream()
+                .map(BlockedType::of)
+                .distinct()
+                .toList();
+        if (types.size() > 1) {
+            throw new S3ErrorException(
+                    S3ErrorCode.INVALID_ARGUMENT, "BlockedEncryptionTypes cannot contain both SSE-C and NONE.");
+        }
+        return types.stream().findFirst();
+    }
+
     /** Returns the document that is stored and returned. */
     public String document() {
         return XmlWriter.document(xml -> {
-            xml.openRoot("ServerSideEncryptionConfiguration").open("Rule").open("ApplyServerSideEncryptionByDefault");
-            switch (encryption) {
-                case RequestedEncryption.SseS3 _ -> xml.element("SSEAlgorithm", EncryptionHeaders.AES256);
-                case RequestedEncryption.SseKms sseKms ->
-                    xml.element("SSEAlgorithm", EncryptionHeaders.KMS)
-                            .optional("KMSMasterKeyID", sseKms.name().orElse(null));
-            }
-            xml.close().element("BucketKeyEnabled", bucketKey).close().close();
+            xml.openRoot("ServerSideEncryptionConfiguration").open("Rule");
+            byDefault.ifPresent(encryption -> writeDefault(xml, encryption));
+            xml.element("BucketKeyEnabled", bucketKey);
+            blockedType.ifPresent(type -> xml.open("BlockedEncryptionTypes")
+                    .element("EncryptionType", type.text)
+                    .close());
+            xml.close().close();
         });
+    }
+
+    private static void writeDefault(XmlWriter xml, RequestedEncryption encryption) {
+        xml.open("ApplyServerSideEncryptionByDefault");
+        switch (encryption) {
+            case RequestedEncryption.SseS3 _ -> xml.element("SSEAlgorithm", EncryptionHeaders.AES256);
+            case RequestedEncryption.SseKms sseKms ->
+                xml.element("SSEAlgorithm", EncryptionHeaders.KMS)
+                        .optional("KMSMasterKeyID", sseKms.name().orElse(null));
+        }
+        xml.close();
     }
 }

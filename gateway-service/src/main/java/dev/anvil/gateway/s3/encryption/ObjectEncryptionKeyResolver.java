@@ -34,6 +34,7 @@ public final class ObjectEncryptionKeyResolver {
             throw EncryptionHeaders.conflict();
         }
         if (customerKey.isPresent()) {
+            BucketEncryption.requireCustomerKeysAllowed(bucket);
             return customerKey.map(key -> dataKeys.create(key.bytes()));
         }
         return requestedEncryption
@@ -45,7 +46,7 @@ public final class ObjectEncryptionKeyResolver {
      * Returns the encryption of a part, as specified when the upload was created. With SSE-C the client must send the
      * key again.
      */
-    public Optional<NewObjectDataKey> forPart(RequestHeaders headers, Upload upload) {
+    public Optional<NewObjectDataKey> forPart(RequestHeaders headers, Bucket bucket, Upload upload) {
         Optional<CustomerKey> customerKey = CustomerKey.of(headers);
         Encryption encryption = upload.attributes().protection().encryption();
         if (!(encryption instanceof Encryption.CustomerKeyCheck)) {
@@ -63,6 +64,8 @@ public final class ObjectEncryptionKeyResolver {
                 yield Optional.of(new NewObjectDataKey(dataKeys.unwrap(stored), stored));
             }
             case Encryption.CustomerKeyCheck stored -> {
+                // The upload may be older than the setting.
+                BucketEncryption.requireCustomerKeysAllowed(bucket);
                 CustomerKey key = requireMatchingKey(
                         stored,
                         customerKey,

@@ -73,8 +73,9 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
         }
         Optional<Upload> upload = upload(request);
         upload.ifPresent(found -> new CompleteUploadChecksumValidator(found).check(context.headers(), parts));
-        Optional<Encryption> encryption =
-                upload.flatMap(found -> keys.forPart(context.headers(), found)).map(NewObjectDataKey::encryption);
+        Optional<Encryption> encryption = upload.flatMap(
+                        found -> keys.forPart(context.headers(), request.bucket(), found))
+                .map(NewObjectDataKey::encryption);
         // Completing an upload again changes nothing, and needs fewer headers.
         upload.ifPresent(_ -> CriticalHeaders.requireRead(context));
         VersionId version = VersionId.create(clock.instant());

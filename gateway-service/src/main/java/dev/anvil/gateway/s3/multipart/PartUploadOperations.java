@@ -75,7 +75,7 @@ final class PartUploadOperations implements S3OperationProvider {
         UploadHeaderValidator.requireLength(context.headers(), context.body());
         Upload upload = find(request);
         Set<Algorithm> checksums = checksums(upload, context);
-        Optional<NewObjectDataKey> dataKey = keys.forPart(context.headers(), upload);
+        Optional<NewObjectDataKey> dataKey = keys.forPart(context.headers(), request.bucket(), upload);
         CriticalHeaders.requireRead(context);
         UncommittedContent content = writer.write(context.body().open(checksums), dataKey.orElse(null))
                 .toStoredContent(checksums);
@@ -127,7 +127,7 @@ final class PartUploadOperations implements S3OperationProvider {
                 CopySourceRangeParser.of(context.headers(), source.version().size());
         UploadHeaderValidator.requireCopyable(range.length());
         Optional<DataKey> sourceKey = keys.toCopy(context.headers(), source.version());
-        Optional<NewObjectDataKey> targetKey = keys.forPart(context.headers(), upload);
+        Optional<NewObjectDataKey> targetKey = keys.forPart(context.headers(), request.bucket(), upload);
         Algorithm algorithm = upload.checksumAlgorithm();
         Set<Algorithm> checksums = Set.of(algorithm == null ? UploadChecksumType.DEFAULT_ALGORITHM : algorithm);
         CriticalHeaders.requireRead(context);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -143,5 +145,69 @@ final class ServerSideEncryptionTest {
                         .status())
                 .isEqualTo(200);
         assertThat(gateway.send("GET", "/vault/big", CUSTOMER_KEY).text()).isEqualTo("part");
+    }
+
+    @Test
+    void blockedCustomerKeysAreRefusedInEveryUploadButNotInReads() {
+        gateway.send("PUT", "/vault/old", with("secret", CUSTOMER_KEY));
+        gateway.send("PUT", "/vault/plain", "x");
+        String upload = "/vault/big?uploadId="
+                + gateway.send("POST", "/vault/big?uploads", CUSTOMER_KEY).element("UploadId");
+        String tag = gateway.send("PUT", upload + "&partNumber=1", with("part", CUSTOMER_KEY))
+                .header("etag");
+        String completion = "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>" + tag
+                + "</ETag></Part></CompleteMultipartUpload>";
+        gateway.send("PUT", "/vault?acl", "x-amz-acl", "public-read-write");
+        StringBuilder form = new StringBuilder("--b\r\nContent-Disposition: form-data; name=\"key\"\r\n\r\nnew\r\n");
+        for (int i = 0; i < CUSTOMER_KEY.length; i += 2) {
+            form.append("--b\r\nContent-Disposition: form-data; name=\"%s\"\r\n\r\n%s\r\n"
+                    .formatted(CUSTOMER_KEY[i], CUSTOMER_KEY[i + 1]));
+        }
+        form.append("--b\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\nx\r\n--b--\r\n");
+
+        assertThat(block("SSE-C").status()).isEqualTo(200);
+
+        assertThat(List.of(
+                        gateway.send("PUT", "/vault/new", with("x", CUSTOMER_KEY)),
+                        gateway.send("PUT", "/vault/new", keyAnd("x-amz-copy-source", "vault/plain")),
+                        gateway.send("PUT", "/vault/new", keyAnd("x-amz-meta-snowball-auto-extract", "true")),
+                        gateway.send(
+                                "POST", "/vault", form.toString(), "content-type", "multipart/form-data; boundary=b"),
+                        gateway.send("POST", "/vault/new?uploads", CUSTOMER_KEY),
+                        gateway.send("PUT", upload + "&partNumber=2", with("part", CUSTOMER_KEY)),
+                        gateway.send("PUT", upload + "&partNumber=2", keyAnd("x-amz-copy-source", "vault/plain")),
+                        gateway.send("POST", upload, with(completion, CUSTOMER_KEY))))
+                .allSatisfy(reply -> {
+                    assertThat(reply.code()).isEqualTo("AccessDenied");
+                    assertThat(reply.text()).contains("SSE-C");
+                });
+        assertThat(gateway.send("GET", "/vault/old", CUSTOMER_KEY).text()).isEqualTo("secret");
+        assertThat(gateway.send("PUT", "/vault/new", "x").status()).isEqualTo(200);
+
+        block("NONE");
+        assertThat(gateway.send("POST", upload, with(completion, CUSTOMER_KEY)).status())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void blockedEncryptionTypesAreValidatedAndReturned() {
+        for (String type : List.of("NONE", "SSE-C")) {
+            block(type);
+            assertThat(gateway.send("GET", "/vault?encryption").text()).contains("<EncryptionType>" + type + "<");
+        }
+        assertThat(block("SSEC").code()).isEqualTo("MalformedXML");
+        assertThat(block("SSE-C</EncryptionType><EncryptionType>NONE").code()).isEqualTo("InvalidArgument");
+    }
+
+    private Reply block(String type) {
+        return gateway.send(
+                "PUT",
+                "/vault?encryption",
+                "<ServerSideEncryptionConfiguration><Rule><BlockedEncryptionTypes><EncryptionType>" + type
+                        + "</EncryptionType></BlockedEncryptionTypes></Rule></ServerSideEncryptionConfiguration>");
+    }
+
+    private static String[] keyAnd(String name, String value) {
+        return Stream.concat(Stream.of(CUSTOMER_KEY), Stream.of(name, value)).toArray(String[]::new);
     }
 }
