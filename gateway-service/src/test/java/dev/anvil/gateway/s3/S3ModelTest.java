@@ -58,7 +58,6 @@ final class S3ModelTest {
             Map.entry("x-amz-skip-destination-validation", "the validation can only refuse the request"),
             Map.entry("x-amz-bucket-namespace", "the bucket gets the requested name in any case"),
             Map.entry("x-amz-optional-object-attributes", "no object is being restored"),
-            Map.entry("x-amz-transition-default-minimum-object-size", "there are no transitions"),
             Map.entry(
                     "RestoreObject x-amz-sdk-checksum-algorithm", "no object is archived, so the document is not read"),
             Map.entry(

@@ -58,13 +58,6 @@ final class BucketSettingOperations implements S3OperationProvider {
                         S3ErrorCode.OWNERSHIP_CONTROLS_NOT_FOUND,
                         new OwnershipValidator()),
                 new Document(
-                        BucketSetting.LIFECYCLE,
-                        S3Operation.GET_BUCKET_LIFECYCLE_CONFIGURATION,
-                        S3Operation.PUT_BUCKET_LIFECYCLE_CONFIGURATION,
-                        S3Operation.DELETE_BUCKET_LIFECYCLE,
-                        S3ErrorCode.NO_SUCH_LIFECYCLE_CONFIGURATION,
-                        new LifecycleValidator()),
-                new Document(
                         BucketSetting.WEBSITE,
                         S3Operation.GET_BUCKET_WEBSITE,
                         S3Operation.PUT_BUCKET_WEBSITE,

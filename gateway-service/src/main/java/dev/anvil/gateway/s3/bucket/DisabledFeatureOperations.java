@@ -16,8 +16,9 @@ import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
 /**
- * Serves the operations on acceleration and replication, which clients cannot configure: features are reported as
- * disabled, and documents as missing. Otherwise tools that request them would fail.
+ * Serves the operations on features that clients cannot configure, such as acceleration, replication and inventories:
+ * features are reported as disabled, documents as missing and lists as empty. Otherwise tools that request them would
+ * fail.
  */
 @Component
 final class DisabledFeatureOperations implements S3OperationProvider {
@@ -37,7 +38,31 @@ final class DisabledFeatureOperations implements S3OperationProvider {
                         // Without a status, as in the document that is returned, acceleration is disabled as well.
                         document -> document.text("Status").orElse("Suspended").equals("Suspended")),
                 onBucket(S3Operation.GET_BUCKET_REPLICATION, this::getReplication),
-                onBucket(S3Operation.DELETE_BUCKET_REPLICATION, _ -> S3Response.noContent()));
+                onBucket(S3Operation.DELETE_BUCKET_REPLICATION, _ -> S3Response.noContent()),
+                emptyList(S3Operation.LIST_BUCKET_ANALYTICS_CONFIGURATIONS, "ListBucketAnalyticsConfigurationResult"),
+                emptyList(
+                        S3Operation.LIST_BUCKET_INTELLIGENT_TIERING_CONFIGURATIONS,
+                        "ListBucketIntelligentTieringConfigurationsOutput"),
+                emptyList(S3Operation.LIST_BUCKET_INVENTORY_CONFIGURATIONS, "ListInventoryConfigurationsResult"),
+                emptyList(S3Operation.LIST_BUCKET_METRICS_CONFIGURATIONS, "ListMetricsConfigurationsResult"),
+                missing(S3Operation.GET_BUCKET_ANALYTICS_CONFIGURATION),
+                missing(S3Operation.GET_BUCKET_INTELLIGENT_TIERING_CONFIGURATION),
+                missing(S3Operation.GET_BUCKET_INVENTORY_CONFIGURATION),
+                missing(S3Operation.GET_BUCKET_METRICS_CONFIGURATION));
+    }
+
+    private static S3OperationHandler emptyList(S3Operation operation, String root) {
+        return onBucket(
+                operation,
+                _ -> S3Response.ok()
+                        .xml(xml ->
+                                xml.openRoot(root).element("IsTruncated", false).close()));
+    }
+
+    private static S3OperationHandler missing(S3Operation operation) {
+        return onBucket(operation, _ -> {
+            throw new S3ErrorException(S3ErrorCode.NO_SUCH_CONFIGURATION);
+        });
     }
 
     /** Returns an empty document, which reports the feature as disabled. */

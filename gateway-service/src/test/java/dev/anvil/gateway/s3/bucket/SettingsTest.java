@@ -9,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SettingsTest {
     private final MemoryGateway gateway = new MemoryGateway();
@@ -236,5 +238,35 @@ final class SettingsTest {
                 .isEmpty();
         assertThat(gateway.send("DELETE", "/photos?lifecycle").status()).isEqualTo(204);
         assertThat(gateway.send("GET", "/photos?lifecycle").code()).isEqualTo("NoSuchLifecycleConfiguration");
+    }
+
+    @Test
+    void lifecycleHasTheMinimumSizeForTransitionsOfItsLastRequest() {
+        String header = "x-amz-transition-default-minimum-object-size";
+        String rules = "<LifecycleConfiguration><Rule><Status>Enabled</Status><Filter/>"
+                + "<Expiration><Days>1</Days></Expiration></Rule></LifecycleConfiguration>";
+        assertThat(gateway.send("PUT", "/photos?lifecycle", rules, header, "small")
+                        .code())
+                .isEqualTo("InvalidArgument");
+        assertThat(gateway.send("GET", "/photos?lifecycle").code()).isEqualTo("NoSuchLifecycleConfiguration");
+
+        Reply put = gateway.send("PUT", "/photos?lifecycle", rules, header, "varies_by_storage_class");
+        assertThat(put.header(header)).isEqualTo("varies_by_storage_class");
+        assertThat(gateway.send("GET", "/photos?lifecycle").header(header)).isEqualTo("varies_by_storage_class");
+
+        assertThat(gateway.send("PUT", "/photos?lifecycle", rules).header(header))
+                .isEqualTo("all_storage_classes_128K");
+        assertThat(gateway.send("GET", "/photos?lifecycle").header(header)).isEqualTo("all_storage_classes_128K");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"analytics", "intelligent-tiering", "inventory", "metrics"})
+    void configurationsThatCannotBeCreatedAreMissing(String kind) {
+        assertThat(gateway.send("PUT", "/photos?" + kind + "&id=a", "<Configuration/>")
+                        .code())
+                .isEqualTo("NotImplemented");
+        assertThat(gateway.send("GET", "/photos?" + kind).element("IsTruncated"))
+                .isEqualTo("false");
+        assertThat(gateway.send("GET", "/photos?" + kind + "&id=a").code()).isEqualTo("NoSuchConfiguration");
     }
 }

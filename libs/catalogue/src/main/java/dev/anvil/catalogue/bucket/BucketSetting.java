@@ -19,6 +19,7 @@ public enum BucketSetting {
     PUBLIC_ACCESS_BLOCK,
     REQUEST_PAYMENT,
     TAGGING,
+    TRANSITION_MINIMUM_SIZE,
     VERSIONING,
     WEBSITE;
 
