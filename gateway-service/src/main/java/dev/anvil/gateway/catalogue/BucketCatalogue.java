@@ -25,4 +25,7 @@ public interface BucketCatalogue {
     /** Sets a document of the tenant's bucket, or removes it if {@code document} is null. */
     Bucket putSetting(
             BucketName name, TenantId tenant, BucketSetting setting, @Nullable String document, String caller);
+
+    /** Like {@link #putSetting}, but refused with CONFLICT if the setting has changed since the bucket was read. */
+    Bucket replaceSetting(Bucket read, BucketSetting setting, @Nullable String document, String caller);
 }

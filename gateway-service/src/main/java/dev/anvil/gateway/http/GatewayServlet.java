@@ -144,9 +144,11 @@ final class GatewayServlet extends HttpServlet {
         for (var header : error.headers().entrySet()) {
             response = response.header(header.getKey(), header.getValue());
         }
-        return error.code() == S3ErrorCode.NOT_MODIFIED
-                ? response
-                : response.xml(new ErrorResponseXml(error, request.getRequestURI(), state.id(), ids.hostId())::writeTo);
+        if (error.code() == S3ErrorCode.NOT_MODIFIED) {
+            return response;
+        }
+        ErrorResponseXml document = new ErrorResponseXml(error, request.getRequestURI(), state.id(), ids.hostId());
+        return response.xml(state.isOfS3Control() ? document::writeForS3ControlTo : document::writeTo);
     }
 
     /**

@@ -39,6 +39,7 @@ final class HttpRequestState implements AutoCloseable {
     private RequestTargetResolver.@Nullable BucketAndKey target;
     private List<Header> responseHeaders = List.of();
     private boolean healthCheck;
+    private boolean s3Control;
     private boolean clientDisconnected;
 
     HttpRequestState(String id, String client, long startNanos, SlowTransferDetector transfer) {
@@ -62,6 +63,14 @@ final class HttpRequestState implements AutoCloseable {
 
     SlowTransferDetector transfer() {
         return transfer;
+    }
+
+    void markS3Control() {
+        s3Control = true;
+    }
+
+    boolean isOfS3Control() {
+        return s3Control;
     }
 
     /** Waits for admission, after releasing an earlier one. {@link #close} releases it. */

@@ -13,6 +13,7 @@ import dev.anvil.gateway.s3.Dispatcher;
 import dev.anvil.gateway.s3.OperationRouter;
 import dev.anvil.gateway.s3.PointInTimeBucket;
 import dev.anvil.gateway.s3.RequestTarget;
+import dev.anvil.gateway.s3.S3ControlCall;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -94,8 +95,14 @@ final class S3RequestProcessor {
             HttpRequestBody.Source source)
             throws IOException {
         IncomingRequest incoming = received;
-        RequestTargetResolver.BucketAndKey bucketAndKey =
-                addressing.parse(incoming.origin().host(), incoming.rawPath());
+        if (S3ControlCall.matches(incoming.rawPath(), incoming.headers())) {
+            state.markS3Control();
+        }
+        S3ControlCall control = S3ControlCall.of(incoming.method(), incoming.rawPath(), incoming.headers())
+                .orElse(null);
+        RequestTargetResolver.BucketAndKey bucketAndKey = control == null
+                ? addressing.parse(incoming.origin().host(), incoming.rawPath())
+                : new RequestTargetResolver.BucketAndKey(control.bucket(), "");
         state.setTarget(bucketAndKey);
         state.setResponseHeaders(cors.of(incoming, bucketAndKey.bucket()));
         AuthenticatedRequest<Caller.App> authenticated;
@@ -117,7 +124,7 @@ final class S3RequestProcessor {
         state.setBody(body);
         state.setCaller(caller);
         RequestTarget target = RequestTarget.of(bucketAndKey.bucket(), bucketAndKey.key());
-        S3Operation operation = operation(incoming, headers, target);
+        S3Operation operation = control == null ? operation(incoming, headers, target) : control.operation();
         state.setOperation(operation.apiName());
         if (authenticated.presignedWithSigV2() && operation.isListing()) {
             throw new S3ErrorException(

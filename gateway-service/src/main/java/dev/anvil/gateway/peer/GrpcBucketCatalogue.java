@@ -16,6 +16,7 @@ import dev.anvil.metadata.v1.DeleteBucketRequest;
 import dev.anvil.metadata.v1.ListBucketsRequest;
 import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
+import dev.anvil.metadata.v1.ReplaceBucketSettingRequest;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import dev.anvil.policy.PublicReadPolicyEditor;
@@ -98,6 +99,22 @@ final class GrpcBucketCatalogue implements BucketCatalogue {
     @Override
     public Bucket putSetting(
             BucketName name, TenantId tenant, BucketSetting setting, @Nullable String document, String caller) {
+        PutBucketSettingRequest request = change(name, tenant, setting, document);
+        return BucketProtoConverter.bucket(
+                CatalogueCallExecutor.callOnce(() -> stubFor(caller).putBucketSetting(request)));
+    }
+
+    @Override
+    public Bucket replaceSetting(Bucket read, BucketSetting setting, @Nullable String document, String caller) {
+        var request = ReplaceBucketSettingRequest.newBuilder()
+                .setChange(change(read.name(), read.tenant(), setting, document));
+        read.setting(setting).ifPresent(request::setExpectedDocument);
+        return BucketProtoConverter.bucket(
+                CatalogueCallExecutor.callOnce(() -> stubFor(caller).replaceBucketSetting(request.build())));
+    }
+
+    private static PutBucketSettingRequest change(
+            BucketName name, TenantId tenant, BucketSetting setting, @Nullable String document) {
         var request = PutBucketSettingRequest.newBuilder()
                 .setName(name.value())
                 .setTenantId(tenant.toString())
@@ -107,8 +124,7 @@ final class GrpcBucketCatalogue implements BucketCatalogue {
                     .setPublicPolicy(
                             setting == BucketSetting.POLICY && PublicReadPolicyEditor.isPublic(document, name));
         }
-        return BucketProtoConverter.bucket(
-                CatalogueCallExecutor.callOnce(() -> stubFor(caller).putBucketSetting(request.build())));
+        return request.build();
     }
 
     private BucketCatalogueBlockingStub stubFor(String caller) {

@@ -15,4 +15,11 @@ public record ErrorResponseXml(S3ErrorException error, String resource, String r
         xml.element("HostId", hostId);
         xml.close();
     }
+
+    /** Clients of S3 Control find the code only within another element. */
+    public void writeForS3ControlTo(XmlWriter xml) {
+        xml.open("ErrorResponse");
+        writeTo(xml);
+        xml.element("RequestId", requestId).element("HostId", hostId).close();
+    }
 }

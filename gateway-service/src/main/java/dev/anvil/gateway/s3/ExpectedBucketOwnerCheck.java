@@ -28,12 +28,12 @@ public final class ExpectedBucketOwnerCheck {
         });
     }
 
-    /** Accepts the ids of the owner, and its name if the caller belongs to the same tenant. */
+    /** Accepts the ids of the owner, and its name and account id if the caller belongs to the same tenant. */
     private static boolean isOwner(String expected, Bucket bucket, Caller caller) {
         return expected.equals(bucket.ownerId())
                 || expected.equals(bucket.tenant().toString())
                 || caller instanceof Caller.App app
                         && Authorizer.isBucketOwner(app, bucket)
-                        && expected.equals(app.tenant().name());
+                        && app.tenant().accountNames().contains(expected);
     }
 }

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 public final class OperationRouter {
     /** The operations of each method. Those with the most conditions come first, so that the first match applies. */
     private static final Map<Method, List<S3Operation>> BY_METHOD = Arrays.stream(S3Operation.values())
+            .filter(operation -> !operation.isOfS3Control())
             .sorted(Comparator.comparingInt(operation -> -operation.route().conditionCount()))
             .collect(Collectors.groupingBy(
                     operation -> operation.route().method(), () -> new EnumMap<>(Method.class), Collectors.toList()));

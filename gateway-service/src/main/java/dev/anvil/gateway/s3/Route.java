@@ -43,6 +43,15 @@ record Route(
         return of(Method.PUT, ResourceLevel.OBJECT, List.of("x-amz-copy-source"), parameters);
     }
 
+    /** An operation of S3 Control on a bucket. {@link S3ControlCall} recognizes it by its path, and not the router. */
+    static Route control(Method method) {
+        return of(method, ResourceLevel.BUCKET, List.of(S3ControlCall.ACCOUNT_HEADER));
+    }
+
+    boolean isOfS3Control() {
+        return headers.contains(S3ControlCall.ACCOUNT_HEADER);
+    }
+
     private static Route of(Method method, ResourceLevel level, List<String> headers, String... parameters) {
         List<String> names = new ArrayList<>();
         Map<String, String> values = new HashMap<>();

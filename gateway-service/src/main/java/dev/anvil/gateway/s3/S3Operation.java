@@ -20,6 +20,7 @@ import static dev.anvil.gateway.s3.OperationPermission.preflight;
 import static dev.anvil.gateway.s3.OperationPermission.uploadByForm;
 import static dev.anvil.gateway.s3.Route.account;
 import static dev.anvil.gateway.s3.Route.bucket;
+import static dev.anvil.gateway.s3.Route.control;
 import static dev.anvil.gateway.s3.Route.copy;
 import static dev.anvil.gateway.s3.Route.newBucket;
 import static dev.anvil.gateway.s3.Route.object;
@@ -178,6 +179,11 @@ public enum S3Operation {
     DELETE_BUCKET_METRICS_CONFIGURATION(bucket(DELETE, "metrics"), "Metrics"),
     LIST_BUCKET_METRICS_CONFIGURATIONS(bucket(GET, "metrics"), "Metrics"),
 
+    // S3 Control, a second API for the tags of buckets.
+    LIST_TAGS_FOR_RESOURCE(control(GET), BUCKET_READ),
+    TAG_RESOURCE(control(POST), BUCKET_WRITE),
+    UNTAG_RESOURCE(control(DELETE), BUCKET_WRITE),
+
     // Other operations. ListenNotification is an extension of MinIO, whose requests would otherwise be treated as
     // listings.
     LISTEN_NOTIFICATION(bucket(GET, "events"), BUCKET_READ),
@@ -262,6 +268,10 @@ public enum S3Operation {
     /** Returns whether the response is a listing, whose contents depend on parameters. */
     public boolean isListing() {
         return this == LIST_BUCKETS || permission.scope() == OperationPermission.Scope.PREFIX;
+    }
+
+    public boolean isOfS3Control() {
+        return route.isOfS3Control();
     }
 
     public ResourceLevel level() {

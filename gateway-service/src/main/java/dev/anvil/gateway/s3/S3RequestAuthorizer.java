@@ -126,6 +126,35 @@ public final class S3RequestAuthorizer {
         }
     }
 
+    /**
+     * Called when the tags that a request of S3 Control changes are known. A denial of {@code s3:PutBucketTagging}
+     * applies as well, because it protects the same tags, on which permissions can depend.
+     */
+    public void authorizeTagChange(S3Request.OfBucket request, ConditionContext tagKeys) {
+        S3RequestContext context = request.context();
+        AuthorizationRequest authorization = new AuthorizationRequest(
+                context.caller(),
+                context.operation().permission().requirement(AppPolicyAction.BUCKET_WRITE, false),
+                new Resource.OfBucket(request.bucket()),
+                tagKeys.and(RequestConditionKeys.of(context)));
+        refuseIfDenied(authorization);
+        AuthorizationRequest replacement = authorization.withRequirement(
+                S3Operation.PUT_BUCKET_TAGGING.permission().requirement(AppPolicyAction.BUCKET_WRITE, false));
+        AuthorizationResult result = authorizer.explain(replacement);
+        if (result.isExplicitDenial()) {
+            throw authorizer.denial(replacement, result).toError();
+        }
+    }
+
+    /** Returns whether the bucket belongs to the caller's account, and the caller may replace its policy. */
+    public boolean mayReplacePolicy(S3RequestContext context, Bucket bucket) {
+        return authorizer.allows(
+                context.caller(),
+                S3Operation.PUT_BUCKET_POLICY.permission().requirement(AppPolicyAction.BUCKET_WRITE, false),
+                new Resource.OfBucket(bucket),
+                RequestConditionKeys.of(context));
+    }
+
     /** Returns whether the caller may list all buckets. Other callers see only those that they may use. */
     public boolean mayListAllBuckets(S3RequestContext context) {
         return authorizer.allows(

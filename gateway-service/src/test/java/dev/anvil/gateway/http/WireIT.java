@@ -98,6 +98,20 @@ class WireIT {
     }
 
     @Test
+    void s3ControlNamesItsBucketByTheArnAndHasItsOwnErrorDocument() throws IOException {
+        try (RawClient client = client()) {
+            String request = "GET /v20180820/tags/arn%3Aaws%3As3%3A%3A%3Amissing HTTP/1.1\r\nHost: photos."
+                    + TestGateway.DOMAIN + "\r\n";
+            assertThat(client.exchange(request + "x-amz-account-id: photos\r\n\r\n")
+                            .body())
+                    .contains("<ErrorResponse><Error><Code>NoSuchBucket</Code>", "<BucketName>missing<");
+            assertThat(client.exchange(request + "\r\n").body())
+                    .contains("<Key>v20180820/tags/")
+                    .doesNotContain("ErrorResponse");
+        }
+    }
+
+    @Test
     void readinessPathIsNotABucket() throws IOException {
         try (RawClient client = client()) {
             Response refused = client.exchange(signed("PUT", "/ready", ""));

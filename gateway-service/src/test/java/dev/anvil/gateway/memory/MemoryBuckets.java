@@ -10,6 +10,7 @@ import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryBuckets implements BucketCatalogue, BucketLookup {
     private final NavigableMap<BucketName, Bucket> buckets = new TreeMap<>();
     private final InstantSource clock;
+    private Runnable beforeNextReplacement = () -> {};
     private Predicate<BucketId> isEmpty = _ -> true;
     private final Map<BucketName, Bucket> stale = new HashMap<>();
 
@@ -171,5 +173,21 @@ public final class MemoryBuckets implements BucketCatalogue, BucketLookup {
                         region,
                         old.created(),
                         old.settings()));
+    }
+
+    /** Runs the action before the next conditional change, as if another gateway had been faster. */
+    public void beforeNextReplacement(Runnable action) {
+        beforeNextReplacement = action;
+    }
+
+    @Override
+    public Bucket replaceSetting(Bucket read, BucketSetting setting, @Nullable String document, String caller) {
+        Runnable action = beforeNextReplacement;
+        beforeNextReplacement = () -> {};
+        action.run();
+        if (!find(read.name()).flatMap(current -> current.setting(setting)).equals(read.setting(setting))) {
+            throw RefusalReason.CONFLICT.failure("the setting was changed");
+        }
+        return putSetting(read.name(), read.tenant(), setting, document, caller);
     }
 }

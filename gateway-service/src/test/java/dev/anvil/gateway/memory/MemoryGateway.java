@@ -41,6 +41,7 @@ import dev.anvil.gateway.s3.OperationRouter;
 import dev.anvil.gateway.s3.RequestOrigin;
 import dev.anvil.gateway.s3.RequestTarget;
 import dev.anvil.gateway.s3.ResourceLevel;
+import dev.anvil.gateway.s3.S3ControlCall;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
@@ -348,8 +349,10 @@ public final class MemoryGateway implements AutoCloseable {
 
     private Reply dispatch(Method method, String path, QueryParameters parameters, RequestHeaders headers, byte[] body)
             throws IOException {
-        RequestTarget target = target(path);
-        S3Operation operation = OperationRouter.route(method, target, parameters, headers);
+        S3ControlCall control = S3ControlCall.of(method.name(), path, headers).orElse(null);
+        RequestTarget target = control == null ? target(path) : RequestTarget.of(control.bucket(), "");
+        S3Operation operation =
+                control == null ? OperationRouter.route(method, target, parameters, headers) : control.operation();
         try (HttpRequestBody received =
                 new HttpRequestBody(() -> open(body), headers, new PayloadSigningMode.Unsigned(), blocks)) {
             S3RequestContext requestContext = requestContext(operation, path, parameters, headers, received);

@@ -159,6 +159,12 @@ final class ValidRequests implements AutoCloseable {
                 new Request(
                         "/photos?versioning",
                         "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
+            case LIST_TAGS_FOR_RESOURCE -> ofS3Control("", "");
+            case TAG_RESOURCE ->
+                ofS3Control(
+                        "",
+                        "<TagResourceRequest><Tags><Tag><Key>a</Key><Value>b</Value></Tag></Tags></TagResourceRequest>");
+            case UNTAG_RESOURCE -> ofS3Control("?tagKeys=a", "");
             case PUT_BUCKET_TAGGING -> new Request("/photos?tagging", tags);
             case PUT_BUCKET_CORS ->
                 new Request(
@@ -264,5 +270,13 @@ final class ValidRequests implements AutoCloseable {
                 (operation.level() == ResourceLevel.OBJECT ? "/photos/cat?" : "/photos?")
                         + String.join("&", operation.route().parameters()),
                 "");
+    }
+
+    private static Request ofS3Control(String query, String body) {
+        return new Request(
+                "/v20180820/tags/arn:aws:s3:::photos" + query,
+                body,
+                S3ControlCall.ACCOUNT_HEADER,
+                MemoryGateway.app("acme").tenant().accountId());
     }
 }

@@ -31,7 +31,7 @@ final class AppToIamActionMapping {
                     GetBucketPublicAccessBlock GetBucketRequestPayment GetBucketTagging GetBucketVersioning
                     GetBucketWebsite GetEncryptionConfiguration GetIntelligentTieringConfiguration
                     GetInventoryConfiguration GetLifecycleConfiguration GetMetricsConfiguration
-                    GetReplicationConfiguration ListBucket ListenNotification"""),
+                    GetReplicationConfiguration ListBucket ListTagsForResource ListenNotification"""),
             entry("bucket:snapshot", "CreateSnapshot"),
             entry("bucket:write", """
                     CreateBucketMetadataConfiguration CreateBucketMetadataTableConfiguration
@@ -42,7 +42,7 @@ final class AppToIamActionMapping {
                     PutBucketPublicAccessBlock PutBucketRequestPayment PutBucketTagging PutBucketVersioning
                     PutBucketWebsite PutEncryptionConfiguration PutIntelligentTieringConfiguration
                     PutInventoryConfiguration PutLifecycleConfiguration PutMetricsConfiguration
-                    PutReplicationConfiguration UpdateBucketMetadataAnnotationTableConfiguration
+                    PutReplicationConfiguration TagResource UntagResource UpdateBucketMetadataAnnotationTableConfiguration
                     UpdateBucketMetadataInventoryTableConfiguration UpdateBucketMetadataJournalTableConfiguration"""),
             entry("object:bypass-governance", "BypassGovernanceRetention"),
             entry("object:delete", "DeleteObject DeleteObjectVersion"),

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -203,12 +204,29 @@ public final class BucketStore {
 
     /** Changes the bucket if it belongs to this tenant; another one may have created it again since authorization. */
     public Bucket putSetting(BucketName name, @Nullable TenantId tenant, String setting, @Nullable String document) {
+        return putSetting(name, tenant, setting, document, _ -> true);
+    }
+
+    /** @param isExpected tests the current document while the bucket is locked; a failed test is a conflict */
+    public Bucket putSetting(
+            BucketName name,
+            @Nullable TenantId tenant,
+            String setting,
+            @Nullable String document,
+            Predicate<Optional<String>> isExpected) {
         if (document != null) {
             var _ = BucketSettingsValidator.requireValid(Map.of(setting, document));
         } else if (isSetting(setting, BucketSetting.VERSIONING)) {
             throw ServiceFailure.invalid("versioning can be suspended, but not removed from a bucket");
         }
-        transactions.executeWithoutResult(_ -> write(getForUpdate(name, tenant), setting, document));
+        transactions.executeWithoutResult(_ -> {
+            Bucket bucket = getForUpdate(name, tenant);
+            if (!isExpected.test(Optional.ofNullable(bucket.settings().get(setting)))) {
+                throw RefusalReason.CONFLICT.failure("the setting '" + setting + "' of bucket '" + name
+                        + "' was changed by another request: try again");
+            }
+            write(bucket, setting, document);
+        });
         if (isSetting(setting, BucketSetting.VERSIONING)) {
             transactions.executeWithoutResult(_ -> endVersioning(getForUpdate(name, tenant)));
         }

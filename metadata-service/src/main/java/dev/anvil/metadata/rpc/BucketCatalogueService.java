@@ -21,12 +21,15 @@ import dev.anvil.metadata.v1.ListBucketsRequest;
 import dev.anvil.metadata.v1.ListBucketsResponse;
 import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
+import dev.anvil.metadata.v1.ReplaceBucketSettingRequest;
 import dev.anvil.metadata.v1.UpdateBucketRequest;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.credential.AuditActorContext;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 @GlobalComponent
@@ -82,6 +85,17 @@ final class BucketCatalogueService extends UnaryGrpcService {
     }
 
     dev.anvil.metadata.v1.Bucket putBucketSetting(PutBucketSettingRequest request) {
+        return changeSetting(request, _ -> true);
+    }
+
+    dev.anvil.metadata.v1.Bucket replaceBucketSetting(ReplaceBucketSettingRequest request) {
+        Optional<String> expected =
+                request.hasExpectedDocument() ? Optional.of(request.getExpectedDocument()) : Optional.empty();
+        return changeSetting(request.getChange(), expected::equals);
+    }
+
+    private dev.anvil.metadata.v1.Bucket changeSetting(
+            PutBucketSettingRequest request, Predicate<Optional<String>> isExpected) {
         String setting = read(request.getSetting(), BucketSettingsValidator::requireValidName);
         String document = request.hasDocument() ? request.getDocument() : null;
         if (document != null) {
@@ -89,9 +103,8 @@ final class BucketCatalogueService extends UnaryGrpcService {
             var _ = read(Map.of(request.getSetting(), document), BucketSettingsValidator::requireValid);
         }
         BucketName name = read(request.getName(), BucketName::new);
-        Supplier<Bucket> change = request.getTenantId().isEmpty()
-                ? () -> buckets.putSetting(name, setting, document)
-                : () -> buckets.putSetting(name, read(request.getTenantId(), TenantId::parse), setting, document);
+        TenantId tenant = request.getTenantId().isEmpty() ? null : read(request.getTenantId(), TenantId::parse);
+        Supplier<Bucket> change = () -> buckets.putSetting(name, tenant, setting, document, isExpected);
         String detail = setting + (document == null ? " removed" : request.getPublicPolicy() ? " set, public" : " set");
         Bucket bucket = auditIfNamed("bucket.setting", name, detail, change);
         return BucketProtoConverter.message(bucket);

@@ -18,6 +18,7 @@ import dev.anvil.metadata.v1.ListBucketsResponse;
 import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
+import dev.anvil.metadata.v1.ReplaceBucketSettingRequest;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
@@ -86,6 +87,27 @@ class BucketIT {
         assertRefused(RefusalReason.TENANT_NOT_EMPTY, () -> tenants.deleteTenant(request));
         delete();
         tenants.deleteTenant(request);
+    }
+
+    @Test
+    void settingIsReplacedOnlyIfItHasTheExpectedDocument() {
+        create(name, tenant);
+        ReplaceBucketSettingRequest.Builder request = ReplaceBucketSettingRequest.newBuilder();
+        request.getChangeBuilder().setName(name).setSetting("tagging").setDocument("first");
+        assertThat(buckets.replaceBucketSetting(request.build()).getSettingsMap())
+                .containsEntry("tagging", "first");
+
+        request.getChangeBuilder().setDocument("second");
+        assertRefused(RefusalReason.CONFLICT, () -> buckets.replaceBucketSetting(request.build()));
+        assertRefused(
+                RefusalReason.CONFLICT,
+                () -> buckets.replaceBucketSetting(
+                        request.setExpectedDocument("other").build()));
+        assertThat(lookUp().getSettingsMap()).containsEntry("tagging", "first");
+        assertThat(buckets.replaceBucketSetting(
+                                request.setExpectedDocument("first").build())
+                        .getSettingsMap())
+                .containsEntry("tagging", "second");
     }
 
     @Test

@@ -23,6 +23,8 @@ class ChangeTest {
             EnumSet.of(S3Operation.PUT_BUCKET_LOGGING),
             "the methods for objects have entries of their own; HistoryApiIT tests the others",
             EnumSet.of(S3Operation.BUCKET_HISTORY, S3Operation.ACCOUNT_HISTORY),
+            "changes a part of PUT_BUCKET_TAGGING's document; ResourceTagOperationsTest and BucketIT test conflicts",
+            EnumSet.of(S3Operation.TAG_RESOURCE, S3Operation.UNTAG_RESOURCE),
             "changes nothing",
             EnumSet.of(
                     S3Operation.RESTORE_OBJECT,

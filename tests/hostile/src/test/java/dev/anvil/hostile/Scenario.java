@@ -28,6 +28,7 @@ enum Scenario {
             "s3 Head*",
             "s3 List*",
             "s3 Delete*",
+            "s3 UntagResource",
             "s3 AbortMultipartUpload",
             "s3 Preflight"),
     GOSSIP_DATAGRAMS(
@@ -144,6 +145,7 @@ enum Scenario {
             "s3 Put*",
             "s3 Create*",
             "s3 Update*",
+            "s3 TagResource",
             "s3 *DeleteObjects",
             "s3 CompleteMultipartUpload",
             "s3 RestoreObject"),

@@ -6,8 +6,12 @@ import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -16,6 +20,8 @@ import org.springframework.stereotype.Component;
 final class BucketSettingStore {
     /** Sufficient for the largest setting, a website configuration; lifecycles have their own limit. */
     static final int MAX_DOCUMENT_BYTES = 128 * 1024;
+
+    private static final int MAX_UPDATE_ATTEMPTS = 8;
 
     private final BucketCatalogue buckets;
     private final BucketLookup lookup;
@@ -41,6 +47,28 @@ final class BucketSettingStore {
 
     void remove(S3Request.OfBucket request, BucketSetting setting) {
         change(request, setting, null);
+    }
+
+    /**
+     * Changes a part of a setting without losing concurrent changes: if the setting has changed since it was read, the
+     * function is applied again. An empty document stands for a missing setting.
+     */
+    void update(S3Request.OfBucket request, BucketSetting setting, UnaryOperator<Optional<String>> change) {
+        for (int attempt = 1; ; attempt++) {
+            Bucket bucket = current(request);
+            String document = change.apply(bucket.setting(setting)).orElse(null);
+            try {
+                buckets.replaceSetting(
+                        bucket, setting, document, request.context().caller().description());
+                return;
+            } catch (ServiceFailure e) {
+                if (!e.is(RefusalReason.CONFLICT) || attempt == MAX_UPDATE_ATTEMPTS) {
+                    throw e;
+                }
+            } finally {
+                listeners.bucketChanged(bucket.name());
+            }
+        }
     }
 
     private void change(S3Request.OfBucket request, BucketSetting setting, @Nullable String document) {

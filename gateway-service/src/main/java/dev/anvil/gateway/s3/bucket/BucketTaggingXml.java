@@ -4,6 +4,7 @@ import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.s3.header.TagCodec;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,8 +14,16 @@ public final class BucketTaggingXml {
 
     /** Returns the tags in the request to create a bucket. */
     public static Optional<String> ofNewBucket(XmlElement tags) {
-        List<Tag> found = TagCodec.of(tags, TagCodec.MAX_OF_BUCKET);
-        return found.isEmpty() ? Optional.empty() : Optional.of(document(found));
+        return documentUnlessEmpty(TagCodec.of(tags, TagCodec.MAX_OF_BUCKET));
+    }
+
+    static Optional<String> documentUnlessEmpty(List<Tag> tags) {
+        return tags.isEmpty() ? Optional.empty() : Optional.of(document(tags));
+    }
+
+    static List<Tag> tags(Optional<String> document) {
+        return document.map(text -> TagCodec.of(text.getBytes(StandardCharsets.UTF_8), TagCodec.MAX_OF_BUCKET))
+                .orElse(List.of());
     }
 
     static String document(List<Tag> tags) {

@@ -10,12 +10,12 @@ import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.logging.BucketLoggingTarget;
 import dev.anvil.gateway.s3.logging.LogDeliveryPermission;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -26,11 +26,17 @@ final class LoggingOperations implements S3OperationProvider {
     private final BucketSettingStore settings;
     private final BucketLookup buckets;
     private final LogDeliveryPermission permission;
+    private final S3RequestAuthorizer access;
 
-    LoggingOperations(BucketSettingStore settings, BucketLookup buckets, LogDeliveryPermission permission) {
+    LoggingOperations(
+            BucketSettingStore settings,
+            BucketLookup buckets,
+            LogDeliveryPermission permission,
+            S3RequestAuthorizer access) {
         this.settings = settings;
         this.buckets = buckets;
         this.permission = permission;
+        this.access = access;
     }
 
     @Override
@@ -41,11 +47,12 @@ final class LoggingOperations implements S3OperationProvider {
     }
 
     private S3Response get(S3Request.OfBucket request) {
-        String document = settings.current(request)
-                .setting(BucketSetting.LOGGING)
-                .orElseGet(() -> XmlWriter.document(
-                        xml -> xml.openRoot("BucketLoggingStatus").close()));
-        return S3Response.ok().header("Content-Type", "application/xml").text(document);
+        Optional<BucketLoggingTarget> rule = BucketLoggingTarget.of(settings.current(request));
+        return S3Response.ok().xml(xml -> {
+            xml.openRoot("BucketLoggingStatus");
+            rule.ifPresent(enabled -> enabled.writeTo(xml));
+            xml.close();
+        });
     }
 
     private S3Response put(S3Request.OfBucket request) {
@@ -56,21 +63,30 @@ final class LoggingOperations implements S3OperationProvider {
         if (rule.isEmpty()) {
             settings.remove(request, BucketSetting.LOGGING);
         } else {
-            requirePermission(request.bucket(), rule.get());
-            settings.put(request, BucketSetting.LOGGING, XmlWriter.document(rule.get()::writeTo));
+            settings.put(
+                    request,
+                    BucketSetting.LOGGING,
+                    permitted(request, rule.get()).document());
         }
         return S3Response.ok();
     }
 
-    private void requirePermission(Bucket source, BucketLoggingTarget rule) {
-        Bucket target = buckets.findUncached(rule.target())
+    /** Terraform creates the policy of the target at the same time, so it may not exist yet. */
+    private BucketLoggingTarget permitted(S3Request.OfBucket request, BucketLoggingTarget requested) {
+        Bucket source = request.bucket();
+        Bucket target = buckets.findUncached(requested.target())
                 .filter(found -> found.region().equals(source.region()))
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.INVALID_TARGET_BUCKET_FOR_LOGGING));
-        if (!permission.isGranted(source, target, rule.prefix())) {
+        BucketLoggingTarget rule =
+                !permission.isGranted(source, target, requested) && access.mayReplacePolicy(request.context(), target)
+                        ? requested.withGrantOf(target)
+                        : requested;
+        if (!permission.isGranted(source, target, rule)) {
             throw new S3ErrorException(
                     S3ErrorCode.ACCESS_DENIED,
                     "The policy of bucket " + target.name() + " must allow s3:PutObject for " + target.name() + "/"
                             + rule.prefix() + "* to the service " + LogDeliveryPermission.SERVICE + ".");
         }
+        return rule;
     }
 }

@@ -72,7 +72,11 @@ public final class TagCodec {
     }
 
     public static void write(XmlWriter xml, List<Tag> tags) {
-        xml.open("TagSet");
+        write(xml, "TagSet", tags);
+    }
+
+    public static void write(XmlWriter xml, String element, List<Tag> tags) {
+        xml.open(element);
         for (Tag tag : tags) {
             xml.open("Tag")
                     .element("Key", tag.key())
@@ -82,7 +86,8 @@ public final class TagCodec {
         xml.close();
     }
 
-    private static List<Tag> checked(List<Tag> tags, int max) {
+    /** Returns the tags if they are within the limits. */
+    public static List<Tag> checked(List<Tag> tags, int max) {
         if (tags.size() > max) {
             throw new S3ErrorException(
                     S3ErrorCode.INVALID_TAG,

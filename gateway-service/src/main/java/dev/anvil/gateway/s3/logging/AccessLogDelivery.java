@@ -142,8 +142,8 @@ final class AccessLogDelivery implements AutoCloseable {
     private void store(AccessLogBuffer log, byte[] records) {
         BucketLoggingTarget rule = log.id().rule();
         Bucket target = buckets.find(rule.target())
-                .filter(found -> found.region().equals(log.source().region())
-                        && permission.isGranted(log.source(), found, rule.prefix()))
+                .filter(found ->
+                        found.region().equals(log.source().region()) && permission.isGranted(log.source(), found, rule))
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.ACCESS_DENIED));
         quotas.admit(target, 1, records.length);
         Instant now = clock.instant();

@@ -16,8 +16,13 @@ import java.util.Optional;
  *
  * @param target the bucket that receives the log
  * @param prefix the beginning of the keys of log objects
+ * @param grantedBucket the id of the target, if a caller that may replace its policy has chosen it; the policy then
+ *     need not allow the delivery
  */
-public record BucketLoggingTarget(BucketName target, String prefix, KeyFormat format) {
+public record BucketLoggingTarget(BucketName target, String prefix, KeyFormat format, Optional<String> grantedBucket) {
+    /** An element of the stored document, which clients can neither send nor read. */
+    private static final String GRANTED_BUCKET = "GrantedBucket";
+
     /** Leaves room for the rest of the key. */
     private static final int MAX_PREFIX_BYTES = 800;
 
@@ -31,9 +36,22 @@ public record BucketLoggingTarget(BucketName target, String prefix, KeyFormat fo
         PARTITIONED_BY_DELIVERY_TIME
     }
 
-    static Optional<BucketLoggingTarget> of(Bucket bucket) {
+    public static Optional<BucketLoggingTarget> of(Bucket bucket) {
         return bucket.setting(BucketSetting.LOGGING)
-                .flatMap(document -> parse(document.getBytes(StandardCharsets.UTF_8)));
+                .map(document -> XmlReader.parse(
+                        document.getBytes(StandardCharsets.UTF_8),
+                        "BucketLoggingStatus",
+                        root -> parse(root.requiredChild("LoggingEnabled"), root.text(GRANTED_BUCKET))));
+    }
+
+    public BucketLoggingTarget withGrantOf(Bucket bucket) {
+        return new BucketLoggingTarget(
+                target, prefix, format, Optional.of(bucket.id().toString()));
+    }
+
+    /** The grant does not apply to a later bucket with the same name. */
+    boolean hasGrantOf(Bucket bucket) {
+        return grantedBucket.equals(Optional.of(bucket.id().toString()));
     }
 
     /** Returns empty if the document disables logging. */
@@ -41,10 +59,10 @@ public record BucketLoggingTarget(BucketName target, String prefix, KeyFormat fo
         return XmlReader.parse(
                 document,
                 "BucketLoggingStatus",
-                root -> root.child("LoggingEnabled").map(BucketLoggingTarget::parse));
+                root -> root.child("LoggingEnabled").map(enabled -> parse(enabled, Optional.empty())));
     }
 
-    private static BucketLoggingTarget parse(XmlElement enabled) {
+    private static BucketLoggingTarget parse(XmlElement enabled, Optional<String> grantedBucket) {
         String target = enabled.requiredText("TargetBucket");
         if (!BucketName.isValid(target)) {
             throw new S3ErrorException(S3ErrorCode.INVALID_TARGET_BUCKET_FOR_LOGGING);
@@ -60,7 +78,7 @@ public record BucketLoggingTarget(BucketName target, String prefix, KeyFormat fo
         KeyFormat format = enabled.child("TargetObjectKeyFormat")
                 .map(BucketLoggingTarget::format)
                 .orElse(KeyFormat.SIMPLE);
-        return new BucketLoggingTarget(new BucketName(target), prefix, format);
+        return new BucketLoggingTarget(new BucketName(target), prefix, format, grantedBucket);
     }
 
     private static KeyFormat format(XmlElement keyFormat) {
@@ -82,9 +100,18 @@ public record BucketLoggingTarget(BucketName target, String prefix, KeyFormat fo
         };
     }
 
+    /** Returns the document that is stored. */
+    public String document() {
+        return XmlWriter.document(xml -> {
+            xml.openRoot("BucketLoggingStatus");
+            writeTo(xml);
+            xml.optional(GRANTED_BUCKET, grantedBucket.orElse(null)).close();
+        });
+    }
+
+    /** Writes the part that clients read. */
     public void writeTo(XmlWriter xml) {
-        xml.openRoot("BucketLoggingStatus")
-                .open("LoggingEnabled")
+        xml.open("LoggingEnabled")
                 .element("TargetBucket", target.value())
                 .element("TargetPrefix", prefix)
                 .open("TargetObjectKeyFormat");
@@ -93,7 +120,7 @@ public record BucketLoggingTarget(BucketName target, String prefix, KeyFormat fo
             case PARTITIONED_BY_EVENT_TIME -> writePartitioned(xml, "EventTime");
             case PARTITIONED_BY_DELIVERY_TIME -> writePartitioned(xml, "DeliveryTime");
         }
-        xml.close().close().close();
+        xml.close().close();
     }
 
     private static void writePartitioned(XmlWriter xml, String dateSource) {

@@ -15,9 +15,9 @@ import java.util.Locale;
 import org.springframework.stereotype.Component;
 
 /**
- * Decides whether the log of a bucket may be stored in another one. As on AWS, the policy of that bucket must allow it
- * to the service {@value #SERVICE}. Otherwise, a user with permission to configure one
- * bucket could write to all others.
+ * Decides whether the log of a bucket may be stored in another one. The policy of that bucket must allow it to the
+ * service {@value #SERVICE}, as on AWS, unless the configuration is from a caller that could have written such a
+ * policy. Otherwise, a user with permission to configure one bucket could write to all others.
  */
 @Component
 public final class LogDeliveryPermission {
@@ -31,12 +31,12 @@ public final class LogDeliveryPermission {
         this.tenants = tenants;
     }
 
-    public boolean isGranted(Bucket source, Bucket target, String prefix) {
+    public boolean isGranted(Bucket source, Bucket target, BucketLoggingTarget rule) {
         Policy policy = access.accessControlOf(target).policy();
-        String resource = Resource.ARN + target.name() + "/" + prefix;
+        String resource = Resource.ARN + target.name() + "/" + rule.prefix();
         PolicyDecision decision = policy.decide(request(RequestPrincipal.service(SERVICE), resource, source));
         // A denial for all principals also applies to services.
-        return decision != PolicyDecision.NO_MATCH
+        return (decision != PolicyDecision.NO_MATCH || rule.hasGrantOf(target))
                 && decision != PolicyDecision.DENIED
                 && policy.decide(request(RequestPrincipal.ANONYMOUS, resource, source)) != PolicyDecision.DENIED;
     }

@@ -2,10 +2,12 @@ package dev.anvil.gateway.s3.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.model.BucketName;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +30,63 @@ class AccessLogCollectorTest {
     }
 
     @Test
+    void administratorOfTheTargetNeedsNoPolicy() {
+        assertThat(enable("logs", "").status()).isEqualTo(200);
+        assertThat(gateway.send("GET", "/photos?logging").text()).doesNotContain("Granted");
+        assertThat(deliveredLogs()).isEqualTo(1);
+    }
+
+    @Test
+    void grantOfAnAdministratorEndsWithTheTarget() {
+        enable("logs", "");
+        gateway.send("DELETE", "/logs");
+        gateway.send("PUT", "/logs");
+        assertThat(deliveredLogs()).isZero();
+    }
+
+    @Test
+    void deliveryThatAPolicyAllowedEndsWithThePolicy() {
+        allow("\"Service\": \"logging.s3.amazonaws.com\"", "photos");
+        enable("logs", "");
+        gateway.send("DELETE", "/logs?policy");
+        assertThat(deliveredLogs()).isZero();
+    }
+
+    @Test
+    void administratorCannotOverrideADenialOrAnotherAccount() {
+        gateway.send("PUT", "/logs?policy", """
+                {"Statement": {"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject",
+                  "Resource": "arn:aws:s3:::logs/*"}}""");
+        assertThat(enable("logs", "").code()).isEqualTo("AccessDenied");
+        gateway.as(MemoryGateway.app("globex", new AppPolicy("*", "*"))).send("PUT", "/theirs");
+        gateway.as(MemoryGateway.app("acme", new AppPolicy("*", "*")));
+        assertThat(enable("theirs", "").code()).isEqualTo("AccessDenied");
+    }
+
+    @Test
+    void clientsCannotSendAGrant() {
+        String document = "<BucketLoggingStatus><LoggingEnabled><TargetBucket>logs</TargetBucket></LoggingEnabled>"
+                + "<GrantedBucket>1</GrantedBucket></BucketLoggingStatus>";
+        assertThat(gateway.send("PUT", "/photos?logging", document).code()).isEqualTo("MalformedXML");
+    }
+
+    private int deliveredLogs() {
+        gateway.send(
+                "POST",
+                "/photos?delete",
+                "<Delete><Object><Key>a</Key></Object></Delete>",
+                "x-amz-sdk-checksum-algorithm",
+                "CRC32");
+        gateway.part(AccessLogDelivery.class).close();
+        return gateway.send("GET", "/logs?list-type=2")
+                .xml()
+                .children("Contents")
+                .size();
+    }
+
+    @Test
     void onlyBucketsThatAllowItReceiveLogs() {
+        gateway.as(MemoryGateway.app("acme", new AppPolicy("*", "photos"), new AppPolicy("object:*", "logs/*")));
         assertThat(enable("missing", "").code()).isEqualTo("InvalidTargetBucketForLogging");
         assertThat(enable("logs", "").code()).isEqualTo("AccessDenied");
         allow("\"AWS\": \"*\"", "photos");
@@ -105,9 +163,12 @@ class AccessLogCollectorTest {
                 {"Statement": {"Effect": "Allow", "Principal": {%s}, "Action": "s3:PutObject",
                   "Resource": "arn:aws:s3:::logs/photos/*",
                   "Condition": {"ArnLike": {"aws:SourceArn": "arn:aws:s3:::%s"}}}}""";
-        assertThat(gateway.send("PUT", "/logs?policy", policy.formatted(principal, source))
-                        .status())
-                .isEqualTo(204);
+        gateway.buckets.putSetting(
+                new BucketName("logs"),
+                MemoryGateway.app("acme").tenant().id(),
+                BucketSetting.POLICY,
+                policy.formatted(principal, source),
+                "test");
     }
 
     private Reply enable(String target, String keyFormat) {
