@@ -12,9 +12,12 @@ import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeView;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
@@ -22,6 +25,9 @@ import org.springframework.stereotype.Component;
 @Component
 final class AdminInfoOperation {
     private static final int BUCKETS_PER_PAGE = 1_000;
+
+    /** The usage of each bucket takes a call to the catalogue. */
+    private static final int MAX_BUCKETS_WITH_USAGE = 250;
 
     record Count(long count) {}
 
@@ -57,6 +63,16 @@ final class AdminInfoOperation {
             Size usage,
             Backend backend,
             List<Server> servers) {}
+
+    /** The catalogue counts versions, so the number of objects includes former ones. */
+    record BucketUsageInfo(long size, long objectsCount, long versionsCount) {}
+
+    record DataUsageInfo(
+            Instant lastUpdate,
+            long objectsCount,
+            long objectsTotalSize,
+            long bucketsCount,
+            Map<String, BucketUsageInfo> bucketsUsageInfo) {}
 
     private final Supplier<ClusterView> cluster;
     private final BucketCatalogue buckets;
@@ -109,6 +125,23 @@ final class AdminInfoOperation {
                         List.of(Math.ceilDiv(driveCount, shards)),
                         List.of(shards)),
                 servers);
+    }
+
+    /** {@code mc stat} shows a bucket as empty without this. */
+    DataUsageInfo describeUsage(MinioAdminCallContext call) {
+        TenantId account = call.caller().tenant().id();
+        BucketPage page = buckets.list(account, "", "", MAX_BUCKETS_WITH_USAGE);
+        if (page.more()) {
+            throw MinioAdminException.notImplemented("The account has more than " + MAX_BUCKETS_WITH_USAGE
+                    + " buckets. Use `anvil admin buckets show`.");
+        }
+        Map<String, BucketUsageInfo> byBucket = new TreeMap<>();
+        page.buckets().forEach(bucket -> {
+            Usage stored = usage.ofBucket(bucket.name());
+            byBucket.put(bucket.name().value(), new BucketUsageInfo(stored.bytes(), stored.objects(), stored.objects()));
+        });
+        Usage total = usage.ofTenant(account);
+        return new DataUsageInfo(call.received(), total.objects(), total.bytes(), byBucket.size(), byBucket);
     }
 
     private static Drive drive(NodeView node, DriveView drive, boolean available, int index, int shards) {

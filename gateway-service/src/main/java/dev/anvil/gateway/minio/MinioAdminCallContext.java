@@ -59,8 +59,8 @@ final class MinioAdminCallContext {
     private final Set<String> read = new HashSet<>();
 
     MinioAdminCallContext(MinioAdminRequest request, boolean administrator, AwsQueryApi iam, PayloadCipher cipher) {
-        this.administrator = administrator;
         this.request = request;
+        this.administrator = administrator;
         this.iam = iam;
         this.cipher = cipher;
     }

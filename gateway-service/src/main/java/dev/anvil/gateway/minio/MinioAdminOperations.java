@@ -71,6 +71,7 @@ final class MinioAdminOperations implements MinioAdminApi {
         this.cipher = cipher;
         this.operations = Map.ofEntries(
                 entry("GET info", plain(servers::describe)),
+                entry("GET datausageinfo", plain(servers::describeUsage)),
                 entry("PUT add-user", change(UserOperations::add)),
                 entry("DELETE remove-user", change(UserOperations::remove)),
                 entry("GET list-users", encrypted(UserOperations::list)),

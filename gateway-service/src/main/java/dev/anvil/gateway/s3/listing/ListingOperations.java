@@ -34,9 +34,9 @@ final class ListingOperations implements S3OperationProvider {
     private final ListingMetadataLoader metadata;
 
     ListingOperations(ObjectCatalogue objects, StaleBucketRetry bucketRetry, ListingMetadataLoader metadata) {
-        this.metadata = metadata;
         this.objects = objects;
         this.bucketRetry = bucketRetry;
+        this.metadata = metadata;
     }
 
     @Override

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.s3.gate;
+
+import org.jspecify.annotations.NullMarked;
