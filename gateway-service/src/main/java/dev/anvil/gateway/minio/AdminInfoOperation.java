@@ -138,7 +138,8 @@ final class AdminInfoOperation {
         Map<String, BucketUsageInfo> byBucket = new TreeMap<>();
         page.buckets().forEach(bucket -> {
             Usage stored = usage.ofBucket(bucket.name());
-            byBucket.put(bucket.name().value(), new BucketUsageInfo(stored.bytes(), stored.objects(), stored.objects()));
+            byBucket.put(
+                    bucket.name().value(), new BucketUsageInfo(stored.bytes(), stored.objects(), stored.objects()));
         });
         Usage total = usage.ofTenant(account);
         return new DataUsageInfo(call.received(), total.objects(), total.bytes(), byBucket.size(), byBucket);

@@ -1,10 +1,10 @@
 package dev.anvil.gateway.s3.gate;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.anvil.gateway.memory.MemoryGateway;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 final class MinioExtensionGateTest {
     @ParameterizedTest
