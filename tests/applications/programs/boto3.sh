@@ -27,6 +27,7 @@ s3.delete_bucket(Bucket=bucket)
 END
 python -B check.py
 
-# With HTTPS the SDK sends its checksums after the content.
+# With HTTPS the SDK sends its checksums after the content. Programs that were written for other stores name other regions.
 use_https client.py
+sed -i s/us-east-1/auto/ client.py
 AWS_CA_BUNDLE=$CA_FILE python -B check.py

@@ -11,6 +11,9 @@ record LoggedRequest(String method, String path, String operation, int status, S
     private static final Pattern LINE =
             Pattern.compile("gateway\\.access: \\S+ \\S+ \\S+ (\\S+) (\\S+) (\\S+) (\\d{3}) (\\S+) ");
 
+    /** Programs end downloads that they no longer need, and Polars those that are slow. */
+    private static final int CLOSED_BY_CLIENT = 499;
+
     private static final Set<String> BUCKET_PROBES = Set.of("HeadBucket", "GetBucketLocation");
 
     static Optional<LoggedRequest> parse(String line) {
@@ -27,7 +30,7 @@ record LoggedRequest(String method, String path, String operation, int status, S
 
     /** A failure of the server is never expected, but 501 for an unsupported feature can be. */
     boolean isUnexpected(List<String> expectedRefusals) {
-        if (status < 400 || reportsAbsence()) {
+        if (status < 400 || status == CLOSED_BY_CLIENT || reportsAbsence()) {
             return false;
         }
         return (status >= 500 && status != 501) || !expectedRefusals.contains(operation + ":" + code);

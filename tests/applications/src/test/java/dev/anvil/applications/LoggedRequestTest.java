@@ -13,6 +13,7 @@ class LoggedRequestTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
             GetObject,            304, -,                              false
+            GetObject,            499, RequestTimeout,                 false
             HeadObject,           404, NoSuchKey,                      false
             HeadBucket,           404, NoSuchBucket,                   false
             GetBucketCors,        404, NoSuchCORSConfiguration,        false
