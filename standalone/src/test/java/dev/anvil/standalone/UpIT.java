@@ -170,7 +170,7 @@ class UpIT {
 
     @Test
     void acknowledgedObjectsSurviveAKill() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         Path data = folder.resolve("data");
         Map<String, Long> acknowledged = new ConcurrentHashMap<>();

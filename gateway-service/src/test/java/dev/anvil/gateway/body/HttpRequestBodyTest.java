@@ -251,7 +251,7 @@ class HttpRequestBodyTest {
     /** Random input is refused with an S3 error and never accepted as part of the body. */
     @Test
     void refusesInvalidEncodings() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         Random random = new Random(seed);
         String good = "5\r\nhello\r\n6\r\n world\r\n0\r\nx-amz-checksum-crc32c:yZRlqg==\r\n\r\n";
         for (int round = 0; round < 3000; round++) {
@@ -280,7 +280,7 @@ class HttpRequestBodyTest {
     /** Large bodies are hashed in parallel. The results do not depend on the sizes of the reads. */
     @Test
     void computesDigestsOfLargeBodiesInParallel() throws Exception {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         Random random = new Random(seed);
         for (int round = 0; round < 10; round++) {
             byte[] bytes = new byte[(1 << 20) + random.nextInt(1 << 20)];

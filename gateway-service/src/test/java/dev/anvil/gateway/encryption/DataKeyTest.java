@@ -22,7 +22,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class DataKeyTest {
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("anvil.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private final byte[] installation = bytes(32);
     private final ObjectDataKeyFactory dataKeys = ObjectDataKeyFactory.of(installation);

@@ -213,7 +213,7 @@ final class ApiTest {
     @Test
     void putsAndGetsAnObjectInChunks() throws Exception {
         createBucket("photos");
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         byte[] bytes = new byte[5_000_000];
         new Random(seed).nextBytes(bytes);
         PutObjectResponse put = put("photos", "cat", bytes, 300_000, null).get(30, TimeUnit.SECONDS);

@@ -19,7 +19,7 @@ class SweepSchedulerTest {
     private final FakeDrives drives = new FakeDrives();
     private final Set<DriveId> own = Set.of(drives.add(), drives.add(), drives.add());
     private final List<DriveId> swept = new ArrayList<>();
-    private final long seed = System.nanoTime();
+    private final long seed = Long.getLong("anvil.seed", System.nanoTime());
     private Instant now = Instant.EPOCH;
     private boolean failing;
 

@@ -66,7 +66,7 @@ class BufferPoolTest {
 
     @Test
     void poolSizeIsLimitedWithManyThreads() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         BufferPool pool = new BufferPool(8 * STRIPE);
         List<Future<?>> users = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(4)) {

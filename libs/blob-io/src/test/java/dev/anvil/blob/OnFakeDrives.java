@@ -50,7 +50,7 @@ abstract class OnFakeDrives {
 
     @BeforeEach
     void seed() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         random = new Random(seed);
     }

@@ -24,7 +24,7 @@ class Crc64NvmeTest {
     @ValueSource(booleans = {false, true})
     void resultDoesNotDependOnTheSizeOfUpdates(boolean useNative) {
         assumeTrue(!useNative || NativeChecksums.AVAILABLE, NativeChecksums::reason);
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         Random random = new Random(seed);
         for (int length = 0; length < 700; length++) {
             byte[] bytes = new byte[length + 3];

@@ -41,7 +41,7 @@ class Md5Test {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 15, 16, 17, 40})
     void concurrentMessagesAreIndependent(int threads) throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         MultiBufferMd5 hasher = new MultiBufferMd5();
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -167,7 +167,7 @@ class Md5Test {
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 17})
     void delayIsLimited(int threads) throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         MultiBufferMd5 hasher = new MultiBufferMd5();
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {

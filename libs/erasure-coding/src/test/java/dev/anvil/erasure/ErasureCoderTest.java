@@ -69,7 +69,7 @@ final class ErasureCoderTest {
     @ParameterizedTest
     @MethodSource("schemes")
     void allCodersAgreeForEveryCombinationOfLostUnits(int[] scheme) {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         List<ErasureCoder> coders =

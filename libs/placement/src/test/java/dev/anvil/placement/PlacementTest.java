@@ -32,7 +32,7 @@ final class PlacementTest {
 
     @BeforeEach
     void seed() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         random = new Random(seed);
     }

@@ -477,7 +477,7 @@ class NodeRosterStateMachineTest {
      */
     @Test
     void invariantsHoldForRandomEvents() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         Random random = new Random(seed);
         var nodes = new ArrayList<NodeId>();
         for (int i = 0; i < 5; i++) {

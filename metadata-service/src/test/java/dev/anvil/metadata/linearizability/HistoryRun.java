@@ -31,8 +31,8 @@ public final class HistoryRun {
 
     /** Returns the configured seed, or a random one. */
     public static long seed() {
-        long seed = Long.getLong("anvil.linearizability.seed", System.nanoTime());
-        System.out.println("-Danvil.linearizability.seed=" + seed);
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
+        System.out.println("-Danvil.seed=" + seed);
         return seed;
     }
 

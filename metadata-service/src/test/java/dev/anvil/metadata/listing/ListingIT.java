@@ -58,7 +58,7 @@ class ListingIT {
 
     @Test
     void everyPageMatchesAReferenceImplementation() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("ListingIT seed " + seed);
         Random random = new Random(seed);
         for (int round = 0; round < 5; round++) {
@@ -102,7 +102,7 @@ class ListingIT {
 
     @Test
     void pagesOfVersionsHaveNoGapsOrDuplicates() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("ListingIT seed " + seed);
         Random random = new Random(seed);
         BucketId bucket = CATALOGUE.bucket(Versioning.ENABLED);

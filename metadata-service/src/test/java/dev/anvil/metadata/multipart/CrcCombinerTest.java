@@ -24,7 +24,7 @@ class CrcCombinerTest {
     @ParameterizedTest
     @EnumSource(names = {"CRC32", "CRC32C", "CRC64NVME"})
     void combinesTheCrcsOfParts(Checksum.Algorithm algorithm) {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("CrcCombinerTest seed " + seed);
         Random random = new Random(seed);
         for (int round = 0; round < 50; round++) {

@@ -49,7 +49,7 @@ class ConcurrencyIT {
 
     @Test
     void randomConcurrentOperationsKeepTheInvariants() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("ConcurrencyIT seed " + seed);
         try (RegionalCatalogue catalogue = new RegionalCatalogue()) {
             List<BucketId> buckets = List.of(

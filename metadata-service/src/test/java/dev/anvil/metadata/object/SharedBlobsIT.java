@@ -72,7 +72,7 @@ class SharedBlobsIT {
     }
 
     private void forAllCopies(Function<String, ?> change) throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("SharedBlobsIT seed " + seed);
         Collections.shuffle(copies, new Random(seed));
         long begun = System.nanoTime();

@@ -238,7 +238,7 @@ final class VersionReplicationQueueIT {
                 .map(i -> new ReplicaSourceVersion(VersionId.create(start.plusMillis(i)), start.plusMillis(i), false))
                 .toList());
         List<ReplicaSourceVersion> arrivals = new ArrayList<>(originals);
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         Collections.shuffle(arrivals, new Random(seed));
         for (ReplicaSourceVersion original : arrivals) {
             if (originals.indexOf(original) % 5 == 3) {

@@ -40,7 +40,7 @@ class FormReaderTest {
 
     @Test
     void readsFilesOfAnyBytesInPiecesOfAnySize() throws IOException {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         Random random = new Random(seed);
         byte[] lookalikes = "\r\n--xyx\r\n--xy--\r\r\n--x\n--xyz".getBytes(StandardCharsets.US_ASCII);
         for (int round = 0; round < 60; round++) {

@@ -82,7 +82,7 @@ final class PutAndGetTest {
 
     @Test
     void readsLargeObjectsAndRanges() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         byte[] bytes = new byte[3_500_000];
         new Random(seed).nextBytes(bytes);
         gateway.send("PUT", "/photos/big", bytes);

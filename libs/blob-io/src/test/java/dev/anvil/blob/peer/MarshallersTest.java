@@ -43,7 +43,7 @@ final class MarshallersTest {
 
     @Test
     void framesAreEncodedAsProtobuf() throws IOException {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         for (int i = 0; i < 500; i++) {
@@ -111,7 +111,7 @@ final class MarshallersTest {
 
     @Test
     void unitsAreDecodedFromProtobuf() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         for (int i = 0; i < 500; i++) {

@@ -41,7 +41,7 @@ final class TxtRecordCodecTest {
 
     @Test
     void ignoresInvalidRecords() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         for (int i = 0; i < 1000; i++) {

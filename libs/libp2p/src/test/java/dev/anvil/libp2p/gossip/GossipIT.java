@@ -188,7 +188,7 @@ final class GossipIT {
 
     @Test
     void malformedFramesCloseTheStreamAndFinallyTheConnection() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         Node node = node();

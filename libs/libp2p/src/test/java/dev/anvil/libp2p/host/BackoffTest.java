@@ -12,7 +12,7 @@ final class BackoffTest {
 
     @Test
     void pausesDoubleUpToTheMaximumWithJitter() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         Backoff backoff = new Backoff(SETTINGS, new Random(seed));
         for (long expected : new long[] {100, 200, 400, 800, 1600, 2000, 2000}) {

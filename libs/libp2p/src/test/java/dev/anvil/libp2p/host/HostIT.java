@@ -275,7 +275,7 @@ final class HostIT {
 
     @Test
     void ignoresInvalidDatagrams() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         Host server = hosts.start();

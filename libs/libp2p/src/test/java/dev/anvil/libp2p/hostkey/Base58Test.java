@@ -20,7 +20,7 @@ final class Base58Test {
 
     @Test
     void encodingIsReversible() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         for (int i = 0; i < 500; i++) {

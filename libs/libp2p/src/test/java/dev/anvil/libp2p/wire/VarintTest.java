@@ -49,7 +49,7 @@ final class VarintTest {
 
     @Test
     void encodingIsReversible() {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         for (int i = 0; i < 10_000; i++) {

@@ -33,7 +33,7 @@ class FileSystemDriveDirectoryTest {
     @ParameterizedTest
     @CsvSource({"true, 0", "false, 0", "true, 20000001", "false, 20000001"})
     void appendedDataIsReadable(boolean pastTheCache, int bytesOfEarlier) throws IOException {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         byte[] expected = new byte[48 << 20];

@@ -47,7 +47,7 @@ class WriteCombiningFileTest {
     /** The last block is rewritten several times while concurrent readers read data that was already synced. */
     @Test
     void syncedDataIsVisibleToAllReaders() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         byte[] expected = new byte[ROOM + (1 << 20)];
         new SplittableRandom(seed).nextBytes(expected);
@@ -102,7 +102,7 @@ class WriteCombiningFileTest {
     /** The zeros are for the small writes that follow. Data in the same block may already be acknowledged. */
     @Test
     void zerosAheadLeaveDataIntact() throws IOException {
-        long seed = System.nanoTime();
+        long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         byte[] expected = new byte[ROOM];
