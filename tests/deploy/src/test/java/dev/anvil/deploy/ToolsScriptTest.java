@@ -15,18 +15,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code anvil setup} for a user without root and without a JDK 25, with downloads from this machine. */
-class SetupScriptTest {
-    /** Replaces what depends on this machine: its JDKs, its Maven and its packages. */
+/** The downloads of the script {@code anvil} on a machine without a JDK 25 and Maven, from a server on this one. */
+class ToolsScriptTest {
+    /** Replaces what depends on this machine: its JDKs and its Maven. */
     private static final String SCRIPT = """
             set -euo pipefail
-            fail() { echo "failed: $*"; exit; }
+            exec 2>&1
+            trap 'echo "status $?"; exit 0' EXIT
+            fail() { echo "failed: $*"; exit 1; }
             find_jdk() { [ -e "$tools/jdk/release" ]; }
             . "$1"
             has_maven() { [ -e "$tools/maven/release" ]; }
-            is_root_possible() { false; }
             maven=$SERVER/tool.tar.gz maven_sha512=$(sha512sum <"$2" | cut -d' ' -f1)
-            setup
+            get_jdk
+            get_maven
             """;
 
     @TempDir
@@ -58,17 +60,17 @@ class SetupScriptTest {
     void downloadsAJdkAndMavenOnce() throws Exception {
         publishJdk(Commands.run("sha256sum", archive.toString()).substring(0, 64));
 
-        assertThat(setup()).contains("The tools for the build are installed");
+        assertThat(fetchTools()).contains("a JDK 25 is required", "Maven is required", "status 0");
         assertThat(folder.resolve("tools/jdk/release")).hasContent("unpacked");
         assertThat(folder.resolve("tools/maven/release")).hasContent("unpacked");
-        assertThat(setup()).doesNotContain("Downloading");
+        assertThat(fetchTools()).contains("status 0").doesNotContain("downloading");
     }
 
     @Test
     void wrongChecksumInstallsNothing() throws Exception {
         publishJdk("0".repeat(64));
 
-        assertThat(setup()).contains("failed: the checksum of");
+        assertThat(fetchTools()).contains("failed: the checksum of", "status 1");
         assertThat(folder.resolve("tools")).isEmptyDirectory();
     }
 
@@ -83,13 +85,11 @@ class SetupScriptTest {
                   "link": "%s/tool.tar.gz"}}}]""".formatted(checksum, address));
     }
 
-    private String setup() throws IOException, InterruptedException {
+    private String fetchTools() throws IOException, InterruptedException {
         return Commands.run(
                 Map.of(
                         "tools",
                         folder.resolve("tools").toString(),
-                        "ANVIL_COMMAND",
-                        "./anvil",
                         "ANVIL_TEMURIN_API",
                         address,
                         "SERVER",
@@ -98,7 +98,7 @@ class SetupScriptTest {
                 "-c",
                 SCRIPT,
                 "anvil",
-                DeployFolder.root().resolve("setup.sh").toString(),
+                DeployFolder.root().resolve("tools.sh").toString(),
                 archive.toString());
     }
 }

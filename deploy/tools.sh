@@ -1,7 +1,6 @@
 # shellcheck shell=bash
-# The command `anvil setup`, for the script `anvil`: installs the tools that a build needs and that are missing. It uses the
-# packages of the system if they have a JDK 25, and otherwise downloads Eclipse Temurin and Apache Maven into
-# ~/.cache/anvil/tools, without root.
+# For the script `anvil`: downloads Eclipse Temurin and Apache Maven into the folder $tools if the machine lacks them. This
+# needs no root. Messages go to standard error, because standard output belongs to the command that the user has called.
 temurin=${ANVIL_TEMURIN_API:-https://api.adoptium.net}/v3/assets/latest/25/hotspot
 maven_version=3.9.12
 maven=${ANVIL_MAVEN_DOWNLOADS:-https://archive.apache.org/dist/maven}/maven-3/$maven_version/binaries/apache-maven-$maven_version-bin.tar.gz
@@ -11,39 +10,13 @@ has_maven() {
     command -v mvn >/dev/null
 }
 
-# run COMMAND...: shows the command, and runs it as root.
-run() {
-    if [ "$(id -u)" != 0 ]; then set -- sudo "$@"; fi
-    echo "+ $*"
-    "$@"
-}
-
-is_root_possible() {
-    [ "$(id -u)" = 0 ] || { command -v sudo >/dev/null && { [ -t 0 ] || sudo -n true 2>/dev/null; }; }
-}
-
-install_packages() {
-    is_root_possible || return 0
-    local missing=()
-    if command -v apt-get >/dev/null; then
-        find_jdk || [ -z "$(apt-cache search --names-only '^openjdk-25-jdk-headless$')" ] || missing+=(openjdk-25-jdk-headless)
-        # Without its recommendations, Maven does not install another JDK.
-        has_maven || [ -z "$(apt-cache search --names-only '^maven$')" ] || missing+=(maven)
-        if ((${#missing[@]})); then run apt-get install -y --no-install-recommends "${missing[@]}"; fi
-    elif command -v dnf >/dev/null; then
-        find_jdk || ! dnf -q list java-25-openjdk-devel >/dev/null 2>&1 || missing+=(java-25-openjdk-devel)
-        has_maven || missing+=(maven)
-        if ((${#missing[@]})); then run dnf install -y "${missing[@]}"; fi
-    fi
-}
-
 # download URL CHECKSUM_COMMAND CHECKSUM FOLDER: unpacks an archive with one folder, after its checksum has been verified.
 download() {
-    echo "Downloading $1 into $4"
+    echo "anvil: downloading $1 into $4" >&2
     mkdir -p "$tools"
     local work
     work=$(mktemp -d "$tools/.setup-XXXXXX")
-    curl -fSL --retry 3 --no-progress-meter -o "$work/archive" "$1" || { rm -rf "$work"; fail "could not download $1"; }
+    curl -fSL --retry 3 --no-progress-meter -o "$work/archive" "$1" || { rm -rf "$work"; fail "could not download $1: try again, or install it with the packages of your system"; }
     if ! echo "$3  $work/archive" | "$2" --check --status; then
         rm -rf "$work"
         fail "the checksum of $1 is wrong, so it was not installed. Try again"
@@ -63,7 +36,6 @@ download_jdk() {
         *) fail "there is no Temurin 25 for $(uname -m): install a JDK 25, and set JAVA_HOME to it" ;;
     esac
     if [ -e /etc/alpine-release ]; then system=alpine-linux; fi
-    command -v curl >/dev/null || fail "curl is required for the download: install it"
     asset=$(curl -fsSL --retry 3 "$temurin?architecture=$architecture&image_type=jdk&os=$system&vendor=eclipse") ||
         fail "could not ask $temurin for the newest JDK 25: install one, and set JAVA_HOME to it"
     # The answer describes one file.
@@ -75,10 +47,37 @@ value() {
     tr -d '\n' | grep -o "\"$1\" *: *\"[^\"]*\"" | head -1 | cut -d'"' -f4
 }
 
-setup() {
+# announce TOOL: says why a download begins, and checks that it can.
+announce() {
+    echo "anvil: $1 is required, and this machine has none" >&2
     [ "$(uname -s)" = Linux ] || fail "Anvil runs on Linux, and this is $(uname -s)"
-    if ! find_jdk || ! has_maven; then install_packages; fi
+    command -v curl >/dev/null || fail "curl is required to download it: install curl or $1"
+}
+
+# Commands that start at the same time download only once.
+with_lock() {
+    mkdir -p "$tools"
+    (
+        if command -v flock >/dev/null; then flock 8; fi
+        "$@"
+    ) 8<"$tools"
+}
+
+fetch_jdk() {
     find_jdk || download_jdk
+}
+
+fetch_maven() {
     has_maven || download "$maven" sha512sum "$maven_sha512" "$tools/maven"
-    echo "The tools for the build are installed. Next: $ANVIL_COMMAND up"
+}
+
+get_jdk() {
+    announce "a JDK 25"
+    with_lock fetch_jdk
+    find_jdk || fail "the download in $tools/jdk is not a JDK 25: install one, and set JAVA_HOME to it"
+}
+
+get_maven() {
+    announce Maven
+    with_lock fetch_maven
 }
