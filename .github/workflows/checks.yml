@@ -26,5 +26,8 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - name: All tests
         run: sudo --preserve-env=JAVA_HOME,PATH bash .ci/run

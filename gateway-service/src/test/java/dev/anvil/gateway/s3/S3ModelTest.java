@@ -54,7 +54,7 @@ final class S3ModelTest {
             Map.entry("x-amz-mfa", "MFA delete cannot be enabled"),
             Map.entry("x-amz-object-annotation-directive", "objects have no annotations"),
             Map.entry("x-amz-bucket-object-lock-token", "it permits what needs no permission here"),
-            Map.entry("x-amz-confirm-remove-self-bucket-access", "it permits what needs no permission here"),
+            Map.entry("x-amz-confirm-remove-self-bucket-access", "it permits a lock-out, which the owner is safe from"),
             Map.entry("x-amz-skip-destination-validation", "the validation can only refuse the request"),
             Map.entry("x-amz-bucket-namespace", "the bucket gets the requested name in any case"),
             Map.entry("x-amz-optional-object-attributes", "no object is being restored"),
