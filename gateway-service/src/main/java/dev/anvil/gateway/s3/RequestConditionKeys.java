@@ -81,12 +81,11 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
     }
 
     /**
-     * A header that the operation ignores must not satisfy a condition. Otherwise a request could name permitted tags
-     * in a header and store others from its document, or name a permitted source and upload any content.
+     * A header that the operation ignores must not satisfy a condition. Otherwise a request could name a permitted lock
+     * in a header and store another from its document, or name a permitted source and upload any content.
      */
     private List<String> header(String name) {
         boolean ignored = switch (context.operation()) {
-            case PUT_OBJECT_TAGGING -> name.equals("x-amz-tagging");
             case PUT_OBJECT_RETENTION, PUT_OBJECT_LEGAL_HOLD -> name.startsWith("x-amz-object-lock-");
             case PUT_OBJECT, CREATE_MULTIPART_UPLOAD ->
                 name.startsWith("x-amz-copy-source") || name.equals("x-amz-metadata-directive");
