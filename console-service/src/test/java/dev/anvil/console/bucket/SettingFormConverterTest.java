@@ -44,4 +44,17 @@ class SettingFormConverterTest {
                         SettingFormConverter.apply(BucketSettingDocument.POLICY, Map.of(), new LinkedMultiValueMap<>()))
                 .withMessageContaining("The form has no policy");
     }
+
+    @Test
+    void keysOfClientsCanBeBlockedWithoutADefaultEncryption() {
+        var form = new LinkedMultiValueMap<>(Map.of("algorithm", List.of(""), "blockCustomerKeys", List.of("true")));
+
+        Map<String, Object> document = SettingFormConverter.apply(BucketSettingDocument.ENCRYPTION, Map.of(), form);
+
+        assertThat(AwsCliJson.write(document))
+                .contains("BlockedEncryptionTypes", "SSE-C")
+                .doesNotContain("ByDefault");
+        assertThat(SettingSummaries.of(BucketSettingDocument.ENCRYPTION, document, false))
+                .isEqualTo("Only when the upload asks for it");
+    }
 }

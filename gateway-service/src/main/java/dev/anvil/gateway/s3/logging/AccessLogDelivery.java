@@ -173,7 +173,7 @@ final class AccessLogDelivery implements AutoCloseable {
         String unique = HexFormat.of().withUpperCase().toHexDigits(RANDOM.nextLong());
         return rule.prefix()
                 + switch (rule.format()) {
-                    case SIMPLE -> TIME.format(now);
+                    case UNSPECIFIED, SIMPLE -> TIME.format(now);
                     case PARTITIONED_BY_DELIVERY_TIME -> partition(log.source(), now);
                     case PARTITIONED_BY_EVENT_TIME ->
                         partition(log.source(), log.id().day().atStartOfDay().toInstant(ZoneOffset.UTC));

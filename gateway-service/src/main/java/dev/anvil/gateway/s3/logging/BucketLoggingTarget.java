@@ -28,6 +28,8 @@ public record BucketLoggingTarget(BucketName target, String prefix, KeyFormat fo
 
     /** What follows the prefix in the keys of log objects. */
     public enum KeyFormat {
+        /** Like {@link #SIMPLE}. Terraform would try to remove a format that it has not sent. */
+        UNSPECIFIED,
         /** The time of delivery. */
         SIMPLE,
         /** Account, region, bucket, and the date of the requests. */
@@ -77,7 +79,7 @@ public record BucketLoggingTarget(BucketName target, String prefix, KeyFormat fo
                         "Grant", "Instead of TargetGrants, the policy of the target bucket grants access to the log."));
         KeyFormat format = enabled.child("TargetObjectKeyFormat")
                 .map(BucketLoggingTarget::format)
-                .orElse(KeyFormat.SIMPLE);
+                .orElse(KeyFormat.UNSPECIFIED);
         return new BucketLoggingTarget(new BucketName(target), prefix, format, grantedBucket);
     }
 
@@ -111,19 +113,22 @@ public record BucketLoggingTarget(BucketName target, String prefix, KeyFormat fo
 
     /** Writes the part that clients read. */
     public void writeTo(XmlWriter xml) {
-        xml.open("LoggingEnabled")
-                .element("TargetBucket", target.value())
-                .element("TargetPrefix", prefix)
-                .open("TargetObjectKeyFormat");
+        xml.open("LoggingEnabled").element("TargetBucket", target.value()).element("TargetPrefix", prefix);
         switch (format) {
-            case SIMPLE -> xml.open("SimplePrefix").close();
+            case UNSPECIFIED -> {}
+            case SIMPLE ->
+                xml.open("TargetObjectKeyFormat").open("SimplePrefix").close().close();
             case PARTITIONED_BY_EVENT_TIME -> writePartitioned(xml, "EventTime");
             case PARTITIONED_BY_DELIVERY_TIME -> writePartitioned(xml, "DeliveryTime");
         }
-        xml.close().close();
+        xml.close();
     }
 
     private static void writePartitioned(XmlWriter xml, String dateSource) {
-        xml.open("PartitionedPrefix").element("PartitionDateSource", dateSource).close();
+        xml.open("TargetObjectKeyFormat")
+                .open("PartitionedPrefix")
+                .element("PartitionDateSource", dateSource)
+                .close()
+                .close();
     }
 }

@@ -64,6 +64,14 @@ class AccessLogCollectorTest {
     }
 
     @Test
+    void formatOfKeysIsReturnedOnlyIfItWasSent() {
+        enable("logs", "");
+        assertThat(gateway.send("GET", "/photos?logging").text()).doesNotContain("TargetObjectKeyFormat");
+        enable("logs", "<TargetObjectKeyFormat><SimplePrefix/></TargetObjectKeyFormat>");
+        assertThat(gateway.send("GET", "/photos?logging").text()).contains("<TargetObjectKeyFormat><SimplePrefix");
+    }
+
+    @Test
     void clientsCannotSendAGrant() {
         String document = "<BucketLoggingStatus><LoggingEnabled><TargetBucket>logs</TargetBucket></LoggingEnabled>"
                 + "<GrantedBucket>1</GrantedBucket></BucketLoggingStatus>";
