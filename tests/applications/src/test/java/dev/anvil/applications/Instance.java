@@ -138,6 +138,9 @@ final class Instance {
                         "ANVIL_JAVA_OPTS", "-XX:TieredStopAtLevel=1",
                         "ANVIL_TRAINING_RUN", "false",
                         "ANVIL_TRUSTED_PROXIES", "127.0.0.1",
+                        // The webhook that the pages subscribe buckets to. Nothing receives its events.
+                        "ANVIL_EVENTS_WEBHOOKS_0_NAME", "shop",
+                        "ANVIL_EVENTS_WEBHOOKS_0_URL", "http://127.0.0.1:1/",
                         "CONSOLE_BIND_ADDR", "off"));
         processes.add(builder.start());
     }
