@@ -42,18 +42,19 @@ final class GrpcRegionDirectory implements RegionDirectory {
 
     @Override
     public Optional<String> endpointOf(RegionName region) {
-        if (isExpired()) {
-            refresh(cached.endpoints().isEmpty());
-        }
-        return Optional.ofNullable(cached.endpoints().get(region.value())).filter(endpoint -> !endpoint.isEmpty());
+        return Optional.ofNullable(endpoints().get(region.value())).filter(endpoint -> !endpoint.isEmpty());
     }
 
     @Override
     public boolean hasSeveralRegions() {
+        return endpoints().size() > 1;
+    }
+
+    private Map<String, String> endpoints() {
         if (isExpired()) {
-            refresh(false);
+            refresh(cached.endpoints().isEmpty());
         }
-        return cached.endpoints().size() > 1;
+        return cached.endpoints();
     }
 
     private boolean isExpired() {

@@ -6,6 +6,7 @@ import dev.anvil.gateway.auth.CallerConditionKeys;
 import dev.anvil.gateway.auth.ConnectionConditionKeys;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.s3.http.QueryParameters;
+import dev.anvil.s3.http.ReplicaHeaders;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -86,12 +87,18 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
      */
     private List<String> header(String name) {
         boolean ignored = switch (context.operation()) {
+            case COPY_OBJECT -> name.equals("x-amz-tagging") && !copyReplacesTags();
+            case DELETE_OBJECT_TAGGING -> name.equals("x-amz-tagging");
             case PUT_OBJECT_RETENTION, PUT_OBJECT_LEGAL_HOLD -> name.startsWith("x-amz-object-lock-");
             case PUT_OBJECT, CREATE_MULTIPART_UPLOAD ->
                 name.startsWith("x-amz-copy-source") || name.equals("x-amz-metadata-directive");
             default -> false;
         };
         return ignored ? List.of() : context.headers().all(name);
+    }
+
+    private boolean copyReplacesTags() {
+        return context.headers().all("x-amz-tagging-directive").contains("REPLACE") || ReplicaHeaders.areIn(context.headers());
     }
 
     private List<String> parameter(String name) {

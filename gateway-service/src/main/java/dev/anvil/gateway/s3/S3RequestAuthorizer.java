@@ -146,7 +146,7 @@ public final class S3RequestAuthorizer {
         }
     }
 
-    /** Returns whether the bucket belongs to the caller's account, and the caller may replace its policy. */
+    /** Returns whether the caller may replace the policy of the bucket, which only callers of its account can. */
     public boolean mayReplacePolicy(S3RequestContext context, Bucket bucket) {
         return authorizer.allows(
                 context.caller(),

@@ -32,7 +32,7 @@ final class UserSessionIssuer {
     private static final Duration MAX_DURATION = Duration.ofDays(365);
 
     /** It also matches misspelled ARNs of roles, which must not give the permissions of the caller. */
-    private static final Pattern ARN = Pattern.compile("arn:aws:[^:]*:[^:]*:([^:]*):");
+    private static final Pattern ARN = Pattern.compile("arn:aws[^:]*:[^:]*:[^:]*:([^:]*):", Pattern.CASE_INSENSITIVE);
 
     private static final Pattern ACCOUNT_ID = Pattern.compile("([0-9]{12})?");
 
@@ -61,7 +61,12 @@ final class UserSessionIssuer {
      * make one up. An ARN in an account of this installation is never such a placeholder.
      */
     boolean isWithoutRole(Caller.App caller, AwsQueryRequest request) {
-        Matcher arn = ARN.matcher(request.parameter("RoleArn").orElse(""));
+        String role = request.parameter("RoleArn").orElse("");
+        String ownAccount = caller.tenant().accountId();
+        if (!ownAccount.isEmpty() && role.contains(ownAccount)) {
+            return false;
+        }
+        Matcher arn = ARN.matcher(role);
         if (!arn.find()) {
             return true;
         }

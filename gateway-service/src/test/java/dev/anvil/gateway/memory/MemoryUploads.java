@@ -4,6 +4,7 @@ import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.PartLayout;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.catalogue.listing.UploadEntry;
 import dev.anvil.catalogue.listing.UploadId;
@@ -37,7 +38,7 @@ import java.util.function.Consumer;
 
 /** Multipart uploads in memory. */
 public final class MemoryUploads implements UploadCatalogue {
-    private record Running(BucketId bucket, Upload upload, NavigableMap<Integer, PartCommit> parts) {}
+    private record Running(BucketId bucket, Upload upload, NavigableMap<Integer, PartCommit> parts, WritePreconditions preconditions) {}
 
     private final Map<UploadId, Running> uploads = new LinkedHashMap<>();
     private final MemoryObjects objects;
@@ -65,7 +66,7 @@ public final class MemoryUploads implements UploadCatalogue {
                 requested.attributes(),
                 requested.checksumAlgorithm(),
                 requested.fullObjectChecksum());
-        uploads.put(upload.id(), new Running(requested.bucket(), upload, new TreeMap<>()));
+        uploads.put(upload.id(), new Running(requested.bucket(), upload, new TreeMap<>(), requested.preconditions()));
         return upload;
     }
 
@@ -149,7 +150,7 @@ public final class MemoryUploads implements UploadCatalogue {
                 layouts,
                 ObjectBlobOffsets.NONE,
                 layouts.size());
-        CommittedVersion committed = objects.add(running.bucket, version, completion.preconditions());
+        CommittedVersion committed = objects.add(running.bucket, version, completion.preconditions().or(running.preconditions));
         uploads.remove(completion.upload().id());
         objects.remember(
                 committed.version(),

@@ -147,13 +147,14 @@ final class IgnoredPartsTest {
     }
 
     @Test
-    void conditionAtTheStartOfAnUploadIsChecked() {
-        assertThat(gateway.send("POST", "/photos/cat?uploads", "if-none-match", "*")
-                        .code())
-                .isEqualTo("PreconditionFailed");
-        assertThat(gateway.send("POST", "/photos/dog?uploads", "if-none-match", "*")
-                        .code())
-                .isEmpty();
+    void conditionAtTheStartOfAnUploadIsCheckedThenAndAtItsCompletion() {
+        assertThat(gateway.send("POST", "/photos/cat?uploads", "if-none-match", "*").code()).isEqualTo("PreconditionFailed");
+
+        String upload = gateway.send("POST", "/photos/dog?uploads", "if-none-match", "*").element("UploadId");
+        String tag = gateway.send("PUT", "/photos/dog?partNumber=1&uploadId=" + upload, "x").header("etag");
+        gateway.send("PUT", "/photos/dog", "woof");
+        assertThat(gateway.send("POST", "/photos/dog?uploadId=" + upload, ValidRequests.completion(tag)).code()).isEqualTo("PreconditionFailed");
+        assertThat(gateway.send("GET", "/photos/dog").text()).isEqualTo("woof");
     }
 
     @ParameterizedTest
@@ -166,6 +167,8 @@ final class IgnoredPartsTest {
     @ParameterizedTest
     @CsvSource({
         "PUT_OBJECT_TAGGING,      s3:RequestObjectTag/a,       x-amz-tagging,                a=ok,       ok",
+        "DELETE_OBJECT_TAGGING,   s3:RequestObjectTag/a,       x-amz-tagging,                a=ok,       ok",
+        "COPY_OBJECT,             s3:RequestObjectTag/a,       x-amz-tagging,                a=ok,       ok",
         "PUT_OBJECT_RETENTION,    s3:object-lock-mode,         x-amz-object-lock-mode,       COMPLIANCE, COMPLIANCE",
         "PUT_OBJECT_LEGAL_HOLD,   s3:object-lock-legal-hold,   x-amz-object-lock-legal-hold, OFF,        OFF",
         "CREATE_MULTIPART_UPLOAD, s3:x-amz-copy-source,        x-amz-copy-source,            photos/cat, photos/cat",
@@ -266,7 +269,7 @@ final class IgnoredPartsTest {
     private void denyUnless(String conditionKey, String value) {
         for (String bucket : List.of("photos", "locked")) {
             String policy = """
-                    {"Statement": {"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject*",
+                    {"Statement": {"Effect": "Deny", "Principal": "*", "Action": ["s3:PutObject*", "s3:DeleteObjectTagging"],
                       "Resource": "arn:aws:s3:::%s/*", "Condition": {"StringNotEquals": {"%s": "%s"}}}}
                     """.formatted(bucket, conditionKey, value);
             assertThat(gateway.send("PUT", "/" + bucket + "?policy", policy).code())

@@ -66,6 +66,8 @@ class UserSessionIssuerTest {
         "arn:aws:iam::999999999999:role/x,         true",
         "arn:aws:iam::minio:role/x,                true",
         "arn:aws:iam::OWN:role/missing,            false",
+        "arn:aws:iam:OWN:role/reader,              false",
+        "ARN:aws-cn:iam::OTHER:role/missing,       false",
         "arn:aws:iam::OTHER:role/missing,          false",
         "arn:aws:iam::acme:role/missing,           false",
         "arn:aws:sts::OWN:assumed-role/reader/eve, false",

@@ -3,6 +3,7 @@ package dev.anvil.metadata.multipart;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.catalogue.CommittedVersion;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
@@ -74,7 +75,8 @@ public final class MultipartUploadCompleter {
         parameters.put("size", size);
         parameters.put("etag", etag.value());
         parameters.put("checksums", ObjectMetadataJsonCodec.ofChecksums(checksums));
-        BlobSqlParameters.putWrite(parameters, completion.preconditions(), completion.writtenBy());
+        WritePreconditions conditions = completion.preconditions().or(conditionsOf(jdbc, completion.upload()));
+        BlobSqlParameters.putWrite(parameters, conditions, completion.writtenBy());
         parameters.put("originalModified", BlobSqlParameters.timestampOrNull(completion.originalModified()));
         blobs.putAgeLimits(parameters);
         return jdbc.sql("""
@@ -148,6 +150,23 @@ public final class MultipartUploadCompleter {
                 row.getLong("completed_size"),
                 row.getBoolean("versioned"),
                 ObjectMetadataJsonCodec.checksums(row.getString("completed_checksums"))));
+    }
+
+    /** Returns the conditions with which the upload was created. */
+    private static WritePreconditions conditionsOf(JdbcClient jdbc, UploadRef upload) {
+        return jdbc.sql(
+                        "select if_match, if_none_match, if_unmodified_since from upload where bucket_id = ? and upload_id = ?")
+                .params(upload.bucket().value(), upload.id().value())
+                .query((row, _) -> {
+                    OffsetDateTime since = row.getObject("if_unmodified_since", OffsetDateTime.class);
+                    return new WritePreconditions(
+                            row.getString("if_match"),
+                            row.getString("if_none_match"),
+                            null,
+                            since == null ? null : since.toInstant(),
+                            null);
+                })
+                .single();
     }
 
     private static Map<Integer, Part> parts(JdbcClient jdbc, UploadRef upload) {

@@ -1,6 +1,7 @@
 package dev.anvil.metadata.multipart;
 
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.listing.CommonPrefix;
 import dev.anvil.catalogue.listing.PageLimit;
 import dev.anvil.catalogue.listing.Upload;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Creates and aborts multipart uploads and records their parts. Completion is in {@link MultipartUploadCompleter}. */
 @RegionalComponent
@@ -49,8 +51,22 @@ public final class MultipartUploadStore {
 
     public Upload create(NewUpload newUpload) {
         UploadId id = UploadIdGenerator.create(clock.instant(), newUpload.bucket(), newUpload.key());
+        Instant initiated = newUpload.preconditions().equals(WritePreconditions.NONE)
+                ? database.statement(jdbc -> insert(jdbc, id, newUpload))
+                : database.transaction(jdbc -> insertWithConditions(jdbc, id, newUpload));
+        return new Upload(
+                id,
+                newUpload.key(),
+                initiated,
+                newUpload.initiatedBy(),
+                newUpload.attributes(),
+                newUpload.checksumAlgorithm(),
+                newUpload.fullObjectChecksum());
+    }
+
+    private static Instant insert(JdbcClient jdbc, UploadId id, NewUpload newUpload) {
         Checksum.Algorithm algorithm = newUpload.checksumAlgorithm();
-        Instant initiated = database.statement(jdbc -> jdbc.sql("""
+        return jdbc.sql("""
                                 select * from create_upload(
                                     :bucket, :key, :upload, :by, :attributes::jsonb, :tags::jsonb, :algorithm, :whole,
                                     :extras::jsonb)""")
@@ -73,15 +89,20 @@ public final class MultipartUploadStore {
                     RefusalReason.throwUnlessOk(row.getString("outcome"));
                     return row.getObject("initiated", OffsetDateTime.class).toInstant();
                 })
-                .single());
-        return new Upload(
-                id,
-                newUpload.key(),
-                initiated,
-                newUpload.initiatedBy(),
-                newUpload.attributes(),
-                algorithm,
-                newUpload.fullObjectChecksum());
+                .single();
+    }
+
+    private static Instant insertWithConditions(JdbcClient jdbc, UploadId id, NewUpload newUpload) {
+        Instant initiated = insert(jdbc, id, newUpload);
+        Map<String, @Nullable Object> parameters =
+                UploadRowMapper.parameters(new UploadRef(newUpload.bucket(), newUpload.key(), id));
+        BlobSqlParameters.putWrite(parameters, newUpload.preconditions(), null);
+        // No entity tag is that long, so the cut changes no comparison.
+        jdbc.sql("""
+                        update upload set if_match = left(:ifMatch, 100), if_none_match = left(:ifNoneMatch, 100),
+                            if_unmodified_since = :ifUnmodifiedSince::timestamptz
+                        where bucket_id = :bucket and upload_id = :upload""").params(parameters).update();
+        return initiated;
     }
 
     public Upload lookUp(UploadRef upload) {

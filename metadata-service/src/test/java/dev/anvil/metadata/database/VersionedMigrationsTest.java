@@ -30,7 +30,7 @@ class VersionedMigrationsTest {
             entry("global/V8__rebalance_tasks.sql", "5b853e2ebb238b41899a1419590c43d95ab89a98b3b19c0ffbe28c0efff971ce"),
             entry("global/V9__short_forms.sql", "9d9f59761e161ae5d5f24ddf8cf6f5fd521035d68c084fabbd512ca0209037d5"),
             entry(
-                    "global/V11__instance_profiles.sql",
+                    "global/V10__instance_profiles.sql",
                     "5ce168541987772838ea2d3b37c936714f53afc55df902d77b1bb980263d3e68"),
             entry("regional/V1__tables.sql", "b58eaef4669d7bb6c0a1c8895d75be66d094cc9b6650979442fb1ee48d77bda6"),
             entry("regional/V2__replication.sql", "abea57b39ec2c67a1d1fa3572dee47d1ce914737c079a808a7f9c4bd02900ed8"),
@@ -53,6 +53,9 @@ class VersionedMigrationsTest {
             entry(
                     "regional/V10__recent_requests.sql",
                     "77ce46f1a6409604d9fd68641d54610b28de86413e4b4d023124f03fac16f862"),
+            entry(
+                    "regional/V13__conditions_of_uploads.sql",
+                    "8221049339834fc2a356d5d3c454cc7bbff3ec24e9d17cb32052bd528923f4f7"),
             entry("regional/V12__old_shards.sql", "58e493005cd3cb000e087e6cb3379a5a165caede6d3ded873faac13d3c0ccd5b"));
 
     @Test

@@ -262,6 +262,29 @@ class MultipartIT {
     }
 
     @Test
+    void conditionsOfTheCreationAreEvaluatedAtCompletion() {
+        createWith(RegionalCatalogue.ifNoneMatch("*"));
+        CATALOGUE.put(bucket, "k", 1);
+        refused("PRECONDITION_FAILED", () -> complete(1));
+
+        createWith(RegionalCatalogue.ifMatch("0".repeat(32)));
+        refused("PRECONDITION_FAILED", () -> complete(1));
+
+        createWith(new WritePreconditions(null, null, null, Instant.EPOCH, null));
+        refused("PRECONDITION_FAILED", () -> complete(1));
+
+        createWith(RegionalCatalogue.ifMatch(CATALOGUE.get(bucket, "k").etag().value()));
+        assertThat(complete(1).size()).isEqualTo(5);
+    }
+
+    private void createWith(WritePreconditions conditions) {
+        Upload created = CATALOGUE.uploads.create(
+                new NewUpload(bucket, upload.key(), ATTRIBUTES, null, false, null, null, conditions));
+        upload = new UploadRef(bucket, upload.key(), created.id());
+        part(1, 5);
+    }
+
+    @Test
     void findsTheVersionsAndUploadsThatReferToABlob() {
         BlobId part = part(1, 5).blob();
         BlobReferenceFinder owners = new BlobReferenceFinder(CATALOGUE.database);

@@ -65,10 +65,7 @@ final class ResourceTagOperations implements S3OperationProvider {
     }
 
     private S3Response untag(S3Request.OfBucket request) {
-        List<String> keys = request.context().parameters().all().stream()
-                .filter(parameter -> parameter.name().equals("tagKeys"))
-                .map(QueryParameters.Parameter::value)
-                .toList();
+        List<String> keys = request.context().parameters().values("tagKeys");
         if (keys.isEmpty() || keys.size() > TagCodec.MAX_OF_BUCKET) {
             throw new S3ErrorException(
                     S3ErrorCode.INVALID_TAG,

@@ -5,6 +5,7 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.bucket.Bucket;
@@ -91,8 +92,9 @@ final class MultipartUploadOperations implements S3OperationProvider {
         UploadChecksumType checksum = UploadChecksumType.of(context.headers());
         CriticalHeaders.requireRead(context);
         ReplicaSourceVersion original = origin.requireNew(attributes);
-        // S3 expects conditions with the completion, but MinIO's clients send them here.
-        earlyPreconditions.require(request.bucket(), request.key(), WritePreconditionsParser.ofPut(context.headers()));
+        // S3 expects conditions with the completion, but MinIO's clients send them only here.
+        WritePreconditions conditions = WritePreconditionsParser.ofPut(context.headers());
+        earlyPreconditions.require(request.bucket(), request.key(), conditions);
         Upload upload = bucketRetry.call(
                 request.bucket(),
                 bucket -> uploads.create(new NewUpload(
@@ -102,7 +104,8 @@ final class MultipartUploadOperations implements S3OperationProvider {
                         checksum.algorithm(),
                         checksum.fullObject(),
                         context.appId(),
-                        original)));
+                        original,
+ conditions)));
         return checksum.addTo(ObjectEncryptionKeyResolver.addTo(S3Response.ok(), encryption, context.headers()))
                 .xml(xml -> xml.openRoot("InitiateMultipartUploadResult")
                         .element("Bucket", request.bucket().name().value())

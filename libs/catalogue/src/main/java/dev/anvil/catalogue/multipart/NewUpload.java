@@ -1,6 +1,7 @@
 package dev.anvil.catalogue.multipart;
 
 import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.model.AppId;
 import dev.anvil.model.BucketId;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The properties of a multipart upload to be created.
  *
  * @param original null if the object will not be a replica
+ * @param preconditions checked when the upload is completed, unless that request has a condition of the same kind
  */
 public record NewUpload(
         BucketId bucket,
@@ -20,4 +22,25 @@ public record NewUpload(
         Checksum.@Nullable Algorithm checksumAlgorithm,
         boolean fullObjectChecksum,
         @Nullable AppId initiatedBy,
-        @Nullable ReplicaSourceVersion original) {}
+        @Nullable ReplicaSourceVersion original,
+        WritePreconditions preconditions) {
+    /** An upload without conditions. */
+    public NewUpload(
+            BucketId bucket,
+            ObjectKey key,
+            ObjectAttributes attributes,
+            Checksum.@Nullable Algorithm checksumAlgorithm,
+            boolean fullObjectChecksum,
+            @Nullable AppId initiatedBy,
+            @Nullable ReplicaSourceVersion original) {
+        this(
+                bucket,
+                key,
+                attributes,
+                checksumAlgorithm,
+                fullObjectChecksum,
+                initiatedBy,
+                original,
+                WritePreconditions.NONE);
+    }
+}

@@ -42,7 +42,8 @@ public final class UploadProtoConverter {
                 .setBucketId(IdBytesConverter.of(upload.bucket()))
                 .setKey(upload.key().value())
                 .setAttributes(AttributeProtoConverter.message(upload.attributes()))
-                .setChecksumFullObject(upload.fullObjectChecksum());
+                .setChecksumFullObject(upload.fullObjectChecksum())
+                .setPreconditions(AttributeProtoConverter.message(upload.preconditions()));
         ifPresent(
                 upload.checksumAlgorithm(),
                 algorithm -> message.setChecksumAlgorithm(ChecksumProtoConverter.message(algorithm)));
@@ -61,7 +62,8 @@ public final class UploadProtoConverter {
                         : null,
                 message.getChecksumFullObject(),
                 AttributeProtoConverter.app(message.getInitiatedBy()),
-                message.hasOriginal() ? ObjectProtoConverter.original(message.getOriginal()) : null);
+                message.hasOriginal() ? ObjectProtoConverter.original(message.getOriginal()) : null,
+                AttributeProtoConverter.preconditions(message.getPreconditions()));
     }
 
     public static dev.anvil.metadata.v1.Upload message(Upload upload) {
