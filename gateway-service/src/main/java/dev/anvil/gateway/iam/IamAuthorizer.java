@@ -1,5 +1,6 @@
 package dev.anvil.gateway.iam;
 
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.AuthorizationDecision;
 import dev.anvil.gateway.auth.AuthorizationResult;
@@ -16,6 +17,9 @@ import dev.anvil.model.TenantId;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.policy.Policy;
+import dev.anvil.s3.xml.XmlElement;
+import dev.anvil.s3.xml.XmlReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -146,7 +150,9 @@ final class IamAuthorizer {
         }
         List<Policy> granted = grantedPolicies(request);
         Map<Kind, Identity> identities = identities(caller, request);
-        Optional<Identity> target = Optional.ofNullable(resource.kind()).map(identities::get);
+        Optional<Identity> target = resource == IamResourceType.INSTANCE_PROFILE
+                ? request.parameter(resource.parameter()).flatMap(name -> instanceProfile(caller, name))
+                : Optional.ofNullable(resource.kind()).map(identities::get);
         String arn = target.map(Identity::arn).orElseGet(() -> arnFromRequest(caller, request, resource));
         ConditionContext conditionKeys = conditionKeys(request, target);
         requirePermission(caller, request.action(), arn, conditionKeys);
@@ -338,6 +344,20 @@ final class IamAuthorizer {
         return identities;
     }
 
+    /** Returns the ARN and the tags of a profile as they are stored, because its name is not case-sensitive. */
+    private Optional<Identity> instanceProfile(Caller.App caller, String name) {
+        IdentityCatalogue.Result result = catalogue.execute(new IdentityCatalogue.Action(
+                caller.tenant().id(), "GetInstanceProfile", Map.of(IamResourceType.INSTANCE_PROFILE.parameter(), name), "", caller.description()));
+        if (result.error() != null) {
+            return Optional.empty();
+        }
+        XmlElement profile = XmlReader.parse(result.xml().getBytes(StandardCharsets.UTF_8));
+        List<Tag> tags = profile.child("Tags").map(XmlElement::children).orElse(List.of()).stream()
+                .map(tag -> new Tag(tag.text("Key").orElse(""), tag.text("Value").orElse("")))
+                .toList();
+        return Optional.of(new Identity(profile.requiredText("Arn"), PrincipalPolicies.of(List.of()), tags, ""));
+    }
+
     /** Returns the managed policies that the request attaches, detaches or changes. */
     private List<Policy> managedPolicies(Caller.App caller, AwsQueryRequest request) {
         Optional<String> arn = request.parameter(IamResourceType.POLICY.parameter());
@@ -375,8 +395,7 @@ final class IamAuthorizer {
                         ? prefix + "policy" + path
                                 + request.parameter("PolicyName").orElse("")
                         : named.orElse("");
-            // Only the request that creates a profile has its path, and profiles are not looked up.
-            case INSTANCE_PROFILE -> prefix + "instance-profile/" + named.orElse("");
+            case INSTANCE_PROFILE -> prefix + "instance-profile" + path + named.orElse("");
             case PROVIDER, SOURCE -> named.orElse("");
             case ALL -> "*";
         };

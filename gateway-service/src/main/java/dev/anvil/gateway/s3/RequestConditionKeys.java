@@ -1,16 +1,34 @@
 package dev.anvil.gateway.s3;
 
+import static dev.anvil.gateway.s3.S3Operation.COMPLETE_MULTIPART_UPLOAD;
+import static dev.anvil.gateway.s3.S3Operation.COPY_OBJECT;
+import static dev.anvil.gateway.s3.S3Operation.CREATE_BUCKET;
+import static dev.anvil.gateway.s3.S3Operation.CREATE_MULTIPART_UPLOAD;
+import static dev.anvil.gateway.s3.S3Operation.GET_OBJECT;
+import static dev.anvil.gateway.s3.S3Operation.GET_OBJECT_ATTRIBUTES;
+import static dev.anvil.gateway.s3.S3Operation.HEAD_OBJECT;
+import static dev.anvil.gateway.s3.S3Operation.PUT_BUCKET_ACL;
+import static dev.anvil.gateway.s3.S3Operation.PUT_OBJECT;
+import static dev.anvil.gateway.s3.S3Operation.PUT_OBJECT_ACL;
+import static dev.anvil.gateway.s3.S3Operation.PUT_OBJECT_TAGGING;
+import static dev.anvil.gateway.s3.S3Operation.SELECT_OBJECT_CONTENT;
+import static dev.anvil.gateway.s3.S3Operation.UPLOAD_PART;
+import static dev.anvil.gateway.s3.S3Operation.UPLOAD_PART_COPY;
+
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.auth.CallerConditionKeys;
 import dev.anvil.gateway.auth.ConnectionConditionKeys;
+import dev.anvil.gateway.body.FormUploadBody;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.ReplicaHeaders;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +42,18 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
     private static final String EXISTING_TAG = "s3:existingobjecttag/";
     private static final String REQUEST_TAG = "s3:requestobjecttag/";
     private static final String HEADER = "s3:x-amz-";
+    /** The later steps of a multipart upload are included: they need the same permission, and change no property. */
+    private static final Set<S3Operation> UPLOADS = EnumSet.of(
+            PUT_OBJECT, COPY_OBJECT, CREATE_MULTIPART_UPLOAD, UPLOAD_PART, UPLOAD_PART_COPY, COMPLETE_MULTIPART_UPLOAD);
+
+    private static final Set<S3Operation> OTHERS_WITH_ACL = EnumSet.of(CREATE_BUCKET, PUT_BUCKET_ACL, PUT_OBJECT_ACL);
+    private static final Set<S3Operation> READS_OF_CONTENT =
+            EnumSet.of(GET_OBJECT, HEAD_OBJECT, GET_OBJECT_ATTRIBUTES, SELECT_OBJECT_CONTENT);
+
+    /** The prefixes of the headers that only describe a new object. */
+    private static final List<String> OF_NEW_OBJECTS = List.of(
+            "x-amz-server-side-encryption", "x-amz-object-lock-", "x-amz-storage-class", "x-amz-website-redirect-location", "x-amz-meta-");
+
     /** Condition keys whose names differ from those of the headers. */
     private static final Map<String, String> LOCK_HEADERS = Map.of(
             "s3:object-lock-mode", "x-amz-object-lock-mode",
@@ -82,19 +112,37 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
     }
 
     /**
-     * A header that the operation ignores must not satisfy a condition. Otherwise a request could name a permitted lock
-     * in a header and store another from its document, or name a permitted source and upload any content.
+     * A header that the operation ignores must not satisfy a condition. Otherwise a permission for uploads with a certain
+     * access control list would allow any request that has this header, and one for copies any upload that names a source.
      */
     private List<String> header(String name) {
-        boolean ignored = switch (context.operation()) {
-            case COPY_OBJECT -> name.equals("x-amz-tagging") && !copyReplacesTags();
-            case DELETE_OBJECT_TAGGING -> name.equals("x-amz-tagging");
-            case PUT_OBJECT_RETENTION, PUT_OBJECT_LEGAL_HOLD -> name.startsWith("x-amz-object-lock-");
-            case PUT_OBJECT, CREATE_MULTIPART_UPLOAD ->
-                name.startsWith("x-amz-copy-source") || name.equals("x-amz-metadata-directive");
-            default -> false;
+        return isApplied(name) ? context.headers().all(name) : List.of();
+    }
+
+    private boolean isApplied(String header) {
+        S3Operation operation = context.operation();
+        boolean upload = UPLOADS.contains(operation);
+        if (header.equals("x-amz-acl") || header.startsWith("x-amz-grant-")) {
+            return upload || OTHERS_WITH_ACL.contains(operation);
+        }
+        if (header.startsWith("x-amz-server-side-encryption-customer-")) {
+            return upload || READS_OF_CONTENT.contains(operation);
+        }
+        if (OF_NEW_OBJECTS.stream().anyMatch(header::startsWith)) {
+            return upload;
+        }
+        if (header.startsWith("x-amz-copy-source")) {
+            return operation == COPY_OBJECT || operation == UPLOAD_PART_COPY;
+        }
+        return switch (header) {
+            // The handler of PutObjectTagging replaces the header by the tags of its document.
+            case "x-amz-tagging" ->
+                operation == COPY_OBJECT ? copyReplacesTags() : upload || operation == PUT_OBJECT_TAGGING;
+            case "x-amz-metadata-directive", "x-amz-tagging-directive" -> operation == COPY_OBJECT;
+            case "x-amz-object-ownership" -> operation == CREATE_BUCKET;
+            case "x-amz-content-sha256" -> !(context.body() instanceof FormUploadBody);
+            default -> true;
         };
-        return ignored ? List.of() : context.headers().all(name);
     }
 
     private boolean copyReplacesTags() {

@@ -34,6 +34,7 @@ final class UserSessionIssuer {
     /** It also matches misspelled ARNs of roles, which must not give the permissions of the caller. */
     private static final Pattern ARN = Pattern.compile("arn:aws[^:]*:[^:]*:[^:]*:([^:]*):", Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern ROLE_NAME = Pattern.compile("[\\w+=,.@-]{1,64}");
     private static final Pattern ACCOUNT_ID = Pattern.compile("([0-9]{12})?");
 
     private final TenantSource tenants;
@@ -58,12 +59,13 @@ final class UserSessionIssuer {
 
     /**
      * Returns whether a request for {@code AssumeRole} means no role. MinIO ignores the role, so its users omit it or
-     * make one up. An ARN in an account of this installation is never such a placeholder.
+     * make one up. An ARN in an account of this installation is never such a placeholder, and neither is
+     * a text that ends with the name of one of the caller's roles.
      */
     boolean isWithoutRole(Caller.App caller, AwsQueryRequest request) {
         String role = request.parameter("RoleArn").orElse("");
         String ownAccount = caller.tenant().accountId();
-        if (!ownAccount.isEmpty() && role.contains(ownAccount)) {
+        if (!ownAccount.isEmpty() && role.contains(ownAccount) || endsWithOwnRole(caller, role)) {
             return false;
         }
         Matcher arn = ARN.matcher(role);
@@ -74,6 +76,11 @@ final class UserSessionIssuer {
         return !caller.tenant().accountNames().contains(account)
                 && !(ACCOUNT_ID.matcher(account).matches()
                         && tenants.findByAccountId(account).isPresent());
+    }
+
+    private boolean endsWithOwnRole(Caller.App caller, String role) {
+        String name = role.substring(role.lastIndexOf('/') + 1).strip();
+        return ROLE_NAME.matcher(name).matches() && catalogue.find(caller.tenant().id(), IdentityCatalogue.Kind.ROLE, name).isPresent();
     }
 
     /** Executes {@code AssumeRole} without a role. */

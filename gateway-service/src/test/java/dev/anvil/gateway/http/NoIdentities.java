@@ -6,7 +6,7 @@ import dev.anvil.model.TenantId;
 import java.util.Optional;
 
 /** A catalogue without users, groups, roles and managed policies. */
-public final class NoIdentities implements IdentityCatalogue {
+public class NoIdentities implements IdentityCatalogue {
     @Override
     public Result execute(Action action) {
         return new Result("", IamErrorCode.NO_SUCH_ENTITY, "");

@@ -24,6 +24,7 @@ import dev.anvil.gateway.s3.RequestOrigin;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
 import dev.anvil.model.BucketName;
+import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
 import java.time.Duration;
@@ -50,6 +51,9 @@ class IamApiTest {
 
     private static final String TRUST = """
             {"Statement": {"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"AWS": "%suser/eve"}}}""".formatted(ARN);
+
+    private static final String PROFILE = "<InstanceProfile><Arn>" + ARN + "instance-profile/prod/web</Arn>"
+            + "<Tags><member><Key>env</Key><Value>prod</Value></member></Tags></InstanceProfile>";
 
     private @Nullable Credential stored;
     private final AccessKeyResolver keys = MemoryGateway.accessKeys(_ -> Optional.ofNullable(stored));
@@ -429,6 +433,16 @@ class IamApiTest {
     }
 
     @Test
+    void policiesSeeInstanceProfilesAsTheyAreStored() {
+        for (String denial : List.of(
+                allow("iam:*", ARN + "instance-profile/prod/web"), allow("iam:*", "*", "aws:ResourceTag/env", "prod"))) {
+            Caller caller = user("eve", null, allow("iam:*", "*"), denial.replace("Allow", "Deny"));
+            assertThat(error(caller, "DeleteInstanceProfile", "InstanceProfileName", "WEB")).isEqualTo("AccessDenied");
+            assertThat(error(caller, "CreateInstanceProfile", "InstanceProfileName", "other")).isEmpty();
+        }
+    }
+
+    @Test
     void refusesMalformedDocuments() {
         Caller caller = user("admin", null, ALL);
         assertThat(error(caller, "PutUserPolicy", "UserName", "bob", "PolicyName", "p", "PolicyDocument", "{}"))
@@ -510,6 +524,11 @@ class IamApiTest {
     private final class Catalogue implements IdentityCatalogue {
         @Override
         public Result execute(Action action) {
+            if (action.name().equals("GetInstanceProfile")) {
+                return "web".equalsIgnoreCase(action.parameters().get("InstanceProfileName"))
+                        ? new Result(PROFILE, null, "")
+                        : new Result("", IamErrorCode.NO_SUCH_ENTITY, "");
+            }
             audited.add(action.caller());
             return new Result("", null, "");
         }

@@ -169,6 +169,10 @@ final class IgnoredPartsTest {
         "PUT_OBJECT_TAGGING,      s3:RequestObjectTag/a,       x-amz-tagging,                a=ok,       ok",
         "DELETE_OBJECT_TAGGING,   s3:RequestObjectTag/a,       x-amz-tagging,                a=ok,       ok",
         "COPY_OBJECT,             s3:RequestObjectTag/a,       x-amz-tagging,                a=ok,       ok",
+        "GET_OBJECT,              s3:x-amz-acl,                x-amz-acl,                    private,    private",
+        "DELETE_OBJECT,           s3:x-amz-server-side-encryption, x-amz-server-side-encryption, AES256, AES256",
+        "PUT_BUCKET_CORS,         s3:RequestObjectTag/a,       x-amz-tagging,                a=ok,       ok",
+        "PUT_BUCKET_OWNERSHIP_CONTROLS, s3:x-amz-object-ownership, x-amz-object-ownership,   ObjectWriter, ObjectWriter",
         "PUT_OBJECT_RETENTION,    s3:object-lock-mode,         x-amz-object-lock-mode,       COMPLIANCE, COMPLIANCE",
         "PUT_OBJECT_LEGAL_HOLD,   s3:object-lock-legal-hold,   x-amz-object-lock-legal-hold, OFF,        OFF",
         "CREATE_MULTIPART_UPLOAD, s3:x-amz-copy-source,        x-amz-copy-source,            photos/cat, photos/cat",
@@ -178,6 +182,26 @@ final class IgnoredPartsTest {
             S3Operation operation, String key, String header, String value, String required) {
         denyUnless(key, required);
         assertThat(requests.send(operation, header, value).code()).isEqualTo("AccessDenied");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PUT_OBJECT", "COPY_OBJECT", "CREATE_MULTIPART_UPLOAD", "UPLOAD_PART", "COMPLETE_MULTIPART_UPLOAD"})
+    void headerOfAnUploadSatisfiesAPolicy(S3Operation operation) {
+        denyUnless("s3:x-amz-acl", "private");
+        assertThat(requests.send(operation).code()).isEqualTo("AccessDenied");
+        assertThat(requests.send(operation, "x-amz-acl", "private").code()).isEmpty();
+    }
+
+    @Test
+    void formCannotClaimTheHashOfOtherContent() {
+        denyUnless("s3:x-amz-content-sha256", "abc");
+        assertThat(postWithField("x-amz-content-sha256", "abc").code()).isEqualTo("AccessDenied");
+    }
+
+    @Test
+    void expectedOwnerInAFormIsChecked() {
+        assertThat(postWithField("x-amz-expected-bucket-owner", "globex").code()).isEqualTo("AccessDenied");
+        assertThat(postWithField("x-amz-expected-bucket-owner", "acme").code()).isEmpty();
     }
 
     @Test
@@ -269,8 +293,9 @@ final class IgnoredPartsTest {
     private void denyUnless(String conditionKey, String value) {
         for (String bucket : List.of("photos", "locked")) {
             String policy = """
-                    {"Statement": {"Effect": "Deny", "Principal": "*", "Action": ["s3:PutObject*", "s3:DeleteObjectTagging"],
-                      "Resource": "arn:aws:s3:::%s/*", "Condition": {"StringNotEquals": {"%s": "%s"}}}}
+                    {"Statement": {"Effect": "Deny", "Principal": "*", "Action": "s3:*",
+                      "Resource": ["arn:aws:s3:::%1$s", "arn:aws:s3:::%1$s/*"],
+                      "Condition": {"StringNotEquals": {"%2$s": "%3$s"}}}}
                     """.formatted(bucket, conditionKey, value);
             assertThat(gateway.send("PUT", "/" + bucket + "?policy", policy).code())
                     .isEmpty();

@@ -21,6 +21,7 @@ import dev.anvil.gateway.query.AwsQueryRequest;
 import dev.anvil.gateway.s3.RequestOrigin;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
+import dev.anvil.model.TenantId;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlWriter;
 import java.io.ByteArrayOutputStream;
@@ -54,7 +55,13 @@ class UserSessionIssuerTest {
     private final AccessKeyResolver keys = new AccessKeyResolver(_ -> stored, _ -> Optional.empty(), tokens);
     private final UserSessionIssuer sessions = new UserSessionIssuer(
             new MemoryTenants("acme", "globex"),
-            new NoIdentities(),
+            new NoIdentities() {
+                @Override
+                public Optional<Identity> find(TenantId account, Kind kind, String name) {
+                    return Optional.of(new Identity("", PrincipalPolicies.of(List.of()), List.of(), ""))
+                            .filter(_ -> kind == Kind.ROLE && name.equals("existing"));
+                }
+            },
             new CredentialIssuer(tokens, new Random(1), InstantSource.fixed(NOW)));
 
     @ParameterizedTest
@@ -68,6 +75,8 @@ class UserSessionIssuerTest {
         "arn:aws:iam::OWN:role/missing,            false",
         "arn:aws:iam:OWN:role/reader,              false",
         "ARN:aws-cn:iam::OTHER:role/missing,       false",
+        "arn:aws:iam:::role/existing,              false",
+        "existing,                                 false",
         "arn:aws:iam::OTHER:role/missing,          false",
         "arn:aws:iam::acme:role/missing,           false",
         "arn:aws:sts::OWN:assumed-role/reader/eve, false",

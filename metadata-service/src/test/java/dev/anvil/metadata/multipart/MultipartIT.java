@@ -67,7 +67,7 @@ class MultipartIT {
             Map.of(StoredHttpHeader.CONTENT_TYPE, "video/mp4"), Map.of("a", "b"), List.of(new Tag("t", "v")));
 
     private final BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
-    private final UploadRef upload = begin("k");
+    private UploadRef upload = begin("k");
 
     @AfterEach
     void invariantsHold() {

@@ -90,7 +90,7 @@ final class ResourceTagOperations implements S3OperationProvider {
         return key -> key.equalsIgnoreCase("aws:TagKeys")
                 ? keys
                 : added.stream()
-                        .filter(tag -> key.equalsIgnoreCase(REQUEST_TAG + tag.key()))
+                        .filter(tag -> key.equalsIgnoreCase(REQUEST_TAG + tag.key()) && key.endsWith(tag.key()))
                         .map(Tag::value)
                         .toList();
     }

@@ -8,6 +8,7 @@ import dev.anvil.gateway.body.BodyBufferPool;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.body.FormUploadBody;
 import dev.anvil.gateway.s3.CriticalHeaders;
+import dev.anvil.gateway.s3.ExpectedBucketOwnerCheck;
 import dev.anvil.gateway.s3.HandlerTable;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
@@ -73,6 +74,7 @@ final class PostObjectOperation implements S3OperationProvider {
                 S3Request.OfObject putRequest =
                         new S3Request.OfObject(putContext(context, put, signer, content), request.bucket(), put.key());
                 access.authorize(putRequest);
+                ExpectedBucketOwnerCheck.require(putRequest);
                 CriticalHeaders.requireRead(context);
                 S3Response stored = putHandler.get().handle(putRequest);
                 body.digests();

@@ -118,6 +118,13 @@ final class ResourceTagOperationsTest {
         assertThat(tag("owner", "bob").status()).isEqualTo(204);
     }
 
+    @Test
+    void keyInAnotherCaseDoesNotSatisfyACondition() {
+        deny("\"s3:TagResource\", \"Condition\": {\"StringNotEquals\": {\"aws:RequestTag/env\": \"prod\"}}");
+        assertThat(tag("ENV", "prod").code()).isEqualTo("AccessDenied");
+        assertThat(tag("env", "prod").status()).isEqualTo(204);
+    }
+
     private void deny(String action) {
         String policy = """
                 {"Statement": {"Effect": "Deny", "Principal": "*", "Resource": "arn:aws:s3:::photos", "Action": %s}}""";
