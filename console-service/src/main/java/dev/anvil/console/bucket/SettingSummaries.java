@@ -24,12 +24,7 @@ final class SettingSummaries {
             case VERSIONING -> "Enabled".equals(document.get("Status")) ? "On: all versions are kept" : "Suspended";
             case LIFECYCLE -> FORMAT.count(list(document.get("Rules")).size(), "rule", "rules");
             case LOCK -> lock(find(document, "Rule", "DefaultRetention"));
-            case ENCRYPTION ->
-                switch (String.valueOf(find(document, "Rules", "ApplyServerSideEncryptionByDefault", "SSEAlgorithm"))) {
-                    case "AES256" -> "With the key of the installation";
-                    case "aws:kms" -> "With a named key";
-                    default -> "Only when the upload asks for it";
-                };
+            case ENCRYPTION -> encryption(document);
             case PUBLIC_ACCESS ->
                 isPublic
                         ? "Public: no access key is needed"
@@ -59,6 +54,18 @@ final class SettingSummaries {
                         + find(document, "LoggingEnabled", "TargetPrefix");
             case TAGS -> SettingFormConverter.tagLines(document).replace("\n", ", ");
         };
+    }
+
+    private static String encryption(Map<String, Object> document) {
+        String byDefault =
+                switch (String.valueOf(find(document, "Rules", "ApplyServerSideEncryptionByDefault", "SSEAlgorithm"))) {
+                    case "AES256" -> "With the key of the installation";
+                    case "aws:kms" -> "With a named key";
+                    default -> "Only when the upload asks for it";
+                };
+        boolean blocked = String.valueOf(find(document, "Rules", "BlockedEncryptionTypes"))
+                .contains("SSE-C");
+        return blocked ? byDefault + "; keys of the client are refused" : byDefault;
     }
 
     private static String lock(Object retention) {

@@ -55,6 +55,6 @@ class SettingFormConverterTest {
                 .contains("BlockedEncryptionTypes", "SSE-C")
                 .doesNotContain("ByDefault");
         assertThat(SettingSummaries.of(BucketSettingDocument.ENCRYPTION, document, false))
-                .isEqualTo("Only when the upload asks for it");
+                .isEqualTo("Only when the upload asks for it; keys of the client are refused");
     }
 }

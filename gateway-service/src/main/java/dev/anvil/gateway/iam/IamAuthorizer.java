@@ -347,13 +347,18 @@ final class IamAuthorizer {
     /** Returns the ARN and the tags of a profile as they are stored, because its name is not case-sensitive. */
     private Optional<Identity> instanceProfile(Caller.App caller, String name) {
         IdentityCatalogue.Result result = catalogue.execute(new IdentityCatalogue.Action(
-                caller.tenant().id(), "GetInstanceProfile", Map.of(IamResourceType.INSTANCE_PROFILE.parameter(), name), "", caller.description()));
+                caller.tenant().id(),
+                "GetInstanceProfile",
+                Map.of(IamResourceType.INSTANCE_PROFILE.parameter(), name),
+                "",
+                caller.description()));
         if (result.error() != null) {
             return Optional.empty();
         }
         XmlElement profile = XmlReader.parse(result.xml().getBytes(StandardCharsets.UTF_8));
         List<Tag> tags = profile.child("Tags").map(XmlElement::children).orElse(List.of()).stream()
-                .map(tag -> new Tag(tag.text("Key").orElse(""), tag.text("Value").orElse("")))
+                .map(tag ->
+                        new Tag(tag.text("Key").orElse(""), tag.text("Value").orElse("")))
                 .toList();
         return Optional.of(new Identity(profile.requiredText("Arn"), PrincipalPolicies.of(List.of()), tags, ""));
     }

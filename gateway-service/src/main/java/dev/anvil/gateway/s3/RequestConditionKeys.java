@@ -52,7 +52,11 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
 
     /** The prefixes of the headers that only describe a new object. */
     private static final List<String> OF_NEW_OBJECTS = List.of(
-            "x-amz-server-side-encryption", "x-amz-object-lock-", "x-amz-storage-class", "x-amz-website-redirect-location", "x-amz-meta-");
+            "x-amz-server-side-encryption",
+            "x-amz-object-lock-",
+            "x-amz-storage-class",
+            "x-amz-website-redirect-location",
+            "x-amz-meta-");
 
     /** Condition keys whose names differ from those of the headers. */
     private static final Map<String, String> LOCK_HEADERS = Map.of(
@@ -146,7 +150,8 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
     }
 
     private boolean copyReplacesTags() {
-        return context.headers().all("x-amz-tagging-directive").contains("REPLACE") || ReplicaHeaders.areIn(context.headers());
+        return context.headers().all("x-amz-tagging-directive").contains("REPLACE")
+                || ReplicaHeaders.areIn(context.headers());
     }
 
     private List<String> parameter(String name) {

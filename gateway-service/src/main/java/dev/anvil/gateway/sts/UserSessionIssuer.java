@@ -80,7 +80,10 @@ final class UserSessionIssuer {
 
     private boolean endsWithOwnRole(Caller.App caller, String role) {
         String name = role.substring(role.lastIndexOf('/') + 1).strip();
-        return ROLE_NAME.matcher(name).matches() && catalogue.find(caller.tenant().id(), IdentityCatalogue.Kind.ROLE, name).isPresent();
+        return ROLE_NAME.matcher(name).matches()
+                && catalogue
+                        .find(caller.tenant().id(), IdentityCatalogue.Kind.ROLE, name)
+                        .isPresent();
     }
 
     /** Executes {@code AssumeRole} without a role. */

@@ -435,10 +435,13 @@ class IamApiTest {
     @Test
     void policiesSeeInstanceProfilesAsTheyAreStored() {
         for (String denial : List.of(
-                allow("iam:*", ARN + "instance-profile/prod/web"), allow("iam:*", "*", "aws:ResourceTag/env", "prod"))) {
+                allow("iam:*", ARN + "instance-profile/prod/web"),
+                allow("iam:*", "*", "aws:ResourceTag/env", "prod"))) {
             Caller caller = user("eve", null, allow("iam:*", "*"), denial.replace("Allow", "Deny"));
-            assertThat(error(caller, "DeleteInstanceProfile", "InstanceProfileName", "WEB")).isEqualTo("AccessDenied");
-            assertThat(error(caller, "CreateInstanceProfile", "InstanceProfileName", "other")).isEmpty();
+            assertThat(error(caller, "DeleteInstanceProfile", "InstanceProfileName", "WEB"))
+                    .isEqualTo("AccessDenied");
+            assertThat(error(caller, "CreateInstanceProfile", "InstanceProfileName", "other"))
+                    .isEmpty();
         }
     }
 

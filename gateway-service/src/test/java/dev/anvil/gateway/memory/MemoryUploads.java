@@ -38,7 +38,11 @@ import java.util.function.Consumer;
 
 /** Multipart uploads in memory. */
 public final class MemoryUploads implements UploadCatalogue {
-    private record Running(BucketId bucket, Upload upload, NavigableMap<Integer, PartCommit> parts, WritePreconditions preconditions) {}
+    private record Running(
+            BucketId bucket,
+            Upload upload,
+            NavigableMap<Integer, PartCommit> parts,
+            WritePreconditions preconditions) {}
 
     private final Map<UploadId, Running> uploads = new LinkedHashMap<>();
     private final MemoryObjects objects;
@@ -150,7 +154,8 @@ public final class MemoryUploads implements UploadCatalogue {
                 layouts,
                 ObjectBlobOffsets.NONE,
                 layouts.size());
-        CommittedVersion committed = objects.add(running.bucket, version, completion.preconditions().or(running.preconditions));
+        CommittedVersion committed =
+                objects.add(running.bucket, version, completion.preconditions().or(running.preconditions));
         uploads.remove(completion.upload().id());
         objects.remember(
                 committed.version(),

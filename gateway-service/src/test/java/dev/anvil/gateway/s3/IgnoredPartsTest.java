@@ -148,12 +148,18 @@ final class IgnoredPartsTest {
 
     @Test
     void conditionAtTheStartOfAnUploadIsCheckedThenAndAtItsCompletion() {
-        assertThat(gateway.send("POST", "/photos/cat?uploads", "if-none-match", "*").code()).isEqualTo("PreconditionFailed");
+        assertThat(gateway.send("POST", "/photos/cat?uploads", "if-none-match", "*")
+                        .code())
+                .isEqualTo("PreconditionFailed");
 
-        String upload = gateway.send("POST", "/photos/dog?uploads", "if-none-match", "*").element("UploadId");
-        String tag = gateway.send("PUT", "/photos/dog?partNumber=1&uploadId=" + upload, "x").header("etag");
+        String upload = gateway.send("POST", "/photos/dog?uploads", "if-none-match", "*")
+                .element("UploadId");
+        String tag = gateway.send("PUT", "/photos/dog?partNumber=1&uploadId=" + upload, "x")
+                .header("etag");
         gateway.send("PUT", "/photos/dog", "woof");
-        assertThat(gateway.send("POST", "/photos/dog?uploadId=" + upload, ValidRequests.completion(tag)).code()).isEqualTo("PreconditionFailed");
+        assertThat(gateway.send("POST", "/photos/dog?uploadId=" + upload, ValidRequests.completion(tag))
+                        .code())
+                .isEqualTo("PreconditionFailed");
         assertThat(gateway.send("GET", "/photos/dog").text()).isEqualTo("woof");
     }
 
@@ -185,7 +191,9 @@ final class IgnoredPartsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PUT_OBJECT", "COPY_OBJECT", "CREATE_MULTIPART_UPLOAD", "UPLOAD_PART", "COMPLETE_MULTIPART_UPLOAD"})
+    @EnumSource(
+            names = {"PUT_OBJECT", "COPY_OBJECT", "CREATE_MULTIPART_UPLOAD", "UPLOAD_PART", "COMPLETE_MULTIPART_UPLOAD"
+            })
     void headerOfAnUploadSatisfiesAPolicy(S3Operation operation) {
         denyUnless("s3:x-amz-acl", "private");
         assertThat(requests.send(operation).code()).isEqualTo("AccessDenied");
@@ -200,8 +208,13 @@ final class IgnoredPartsTest {
 
     @Test
     void expectedOwnerInAFormIsChecked() {
-        assertThat(postWithField("x-amz-expected-bucket-owner", "globex").code()).isEqualTo("AccessDenied");
-        assertThat(postWithField("x-amz-expected-bucket-owner", "acme").code()).isEmpty();
+        assertThat(postWithField("x-amz-expected-bucket-owner", "globex").code())
+                .isEqualTo("AccessDenied");
+        assertThat(postWithField(
+                                "x-amz-expected-bucket-owner",
+                                MemoryGateway.app("acme").tenant().canonicalId())
+                        .code())
+                .isEmpty();
     }
 
     @Test

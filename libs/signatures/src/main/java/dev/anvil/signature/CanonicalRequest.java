@@ -61,13 +61,26 @@ final class CanonicalRequest {
         for (String name : names) {
             lines.append(name);
             char separator = ':';
-            for (String value : request.headers().all(name)) {
+            for (String value : values(request, name)) {
                 lines.append(separator).append(withSingleSpaces(value.strip()));
                 separator = ',';
             }
             lines.append(separator == ':' ? ":\n" : "\n");
         }
         return lines.toString();
+    }
+
+    /** Version 2 of the AWS SDK for JavaScript moves a header into the URL, and signs it as a header nevertheless. */
+    private static List<String> values(SignedRequest request, String name) {
+        List<String> sent = request.headers().all(name);
+        if (!sent.isEmpty() || !HoistedHeaderMerger.isInUrl(request, name)) {
+            return sent;
+        }
+        return request.parameters().all().stream()
+                .filter(parameter -> parameter.name().equalsIgnoreCase(name))
+                .map(Parameter::value)
+                .limit(1)
+                .toList();
     }
 
     private static String withSingleSpaces(String value) {

@@ -12,11 +12,12 @@ final class ContentSha256HeaderParser {
     private static final String PARAMETER = "X-Amz-Content-Sha256";
     static final String UNSIGNED = "UNSIGNED-PAYLOAD";
     private static final String STREAMING = "STREAMING-";
+    private static final String OF_EMPTY_BODY = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
     private static final int SHA256_DIGITS = 64;
 
     private ContentSha256HeaderParser() {}
 
-    /** Returns the value that the signature covers. Only presigned requests may omit it. */
+    /** Returns the value that the signature covers. Presigned requests and those without a body may omit it. */
     static String of(UnverifiedSignature signature, SignedRequest request) {
         if (signature.kind() == UnverifiedSignature.Kind.QUERY
                 && request.parameters().get(PARAMETER) instanceof String parameter) {
@@ -34,8 +35,15 @@ final class ContentSha256HeaderParser {
         if (signature.kind() == UnverifiedSignature.Kind.QUERY) {
             return UNSIGNED;
         }
+        // The curl of Debian 12 signs this value without sending it.
+        if (request.headers().first("content-length").orElse("0").equals("0")
+                && !request.headers().contains("transfer-encoding")) {
+            return OF_EMPTY_BODY;
+        }
         throw new S3ErrorException(
-                S3ErrorCode.INVALID_REQUEST, "Missing required header for this request: x-amz-content-sha256");
+                S3ErrorCode.INVALID_REQUEST,
+                "Missing required header for this request: x-amz-content-sha256. Send the SHA-256 of the body, or "
+                        + UNSIGNED + ".");
     }
 
     /**

@@ -253,6 +253,22 @@ class AuthenticatorTest {
     }
 
     @Test
+    void requestWithoutABodyNeedsNoHash() {
+        String signature = "8ed933e09929b636a99fa24b6b28538dcc4a7ff4b2d8652fa3b832fb9ddf217e";
+        SignedRequest request = Example.request(
+                "GET",
+                "/photos",
+                "Host",
+                "localhost",
+                "x-amz-date",
+                "20130524T000000Z",
+                "Authorization",
+                Example.authorization(SCOPE, "host;x-amz-date", signature));
+        assertThat(Example.authenticatorAt(Example.DAY).authenticate(request).signer())
+                .isEqualTo(Example.OWNER);
+    }
+
+    @Test
     void refusesIncompleteSignatures() {
         assertRefused(
                 authenticator,
@@ -266,6 +282,8 @@ class AuthenticatorTest {
                         HOST,
                         "x-amz-date",
                         "20130524T000000Z",
+                        "Content-Length",
+                        "5",
                         "Authorization",
                         Example.authorization(SCOPE, "host;x-amz-date", "0")),
                 S3ErrorCode.INVALID_REQUEST,

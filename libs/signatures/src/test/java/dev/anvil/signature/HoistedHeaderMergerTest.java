@@ -24,6 +24,15 @@ class HoistedHeaderMergerTest {
     private static final String HOST = "127.0.0.1:9000";
 
     @Test
+    void signedHeaderMayBeOnlyInTheUrl() {
+        String url = "/photos/cat?X-Amz-Algorithm=AWS4-HMAC-SHA256"
+                + "&X-Amz-Credential=AKIAIOSFODNN7EXAMPLE%2F20130524%2Fus-east-1%2Fs3%2Faws4_request"
+                + "&X-Amz-Date=20130524T000000Z&X-Amz-Expires=3600&X-Amz-SignedHeaders=host%3Bx-amz-acl&x-amz-acl=private"
+                + "&X-Amz-Signature=958fc2e33cd5a66edaa726f39926122269ffee53b87392473607dc393ad32d6b";
+        assertThat(headersOf(url).get("x-amz-acl")).isEqualTo("private");
+    }
+
+    @Test
     void headersInASigV2UrlAreAccepted() {
         RequestHeaders headers = headersOf(SIGV2);
         assertThat(headers.get("x-amz-server-side-encryption")).isEqualTo("AES256");

@@ -16,7 +16,6 @@ import dev.anvil.gateway.s3.header.TagCodec;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.xml.XmlReader;
 import java.util.List;
 import java.util.stream.Stream;

@@ -105,7 +105,7 @@ final class MultipartUploadOperations implements S3OperationProvider {
                         checksum.fullObject(),
                         context.appId(),
                         original,
- conditions)));
+                        conditions)));
         return checksum.addTo(ObjectEncryptionKeyResolver.addTo(S3Response.ok(), encryption, context.headers()))
                 .xml(xml -> xml.openRoot("InitiateMultipartUploadResult")
                         .element("Bucket", request.bucket().name().value())

@@ -120,8 +120,12 @@ final class ResourceTagOperationsTest {
 
     @Test
     void keyInAnotherCaseDoesNotSatisfyACondition() {
-        deny("\"s3:TagResource\", \"Condition\": {\"StringNotEquals\": {\"aws:RequestTag/env\": \"prod\"}}");
-        assertThat(tag("ENV", "prod").code()).isEqualTo("AccessDenied");
+        deny("""
+                "s3:TagResource", "Condition": {"Null": {"aws:RequestTag/env": "false"},
+                  "StringNotEquals": {"aws:RequestTag/env": "prod"}}""");
+        String both = "<TagResourceRequest><Tags><Tag><Key>ENV</Key><Value>prod</Value></Tag>"
+                + "<Tag><Key>env</Key><Value>dev</Value></Tag></Tags></TagResourceRequest>";
+        assertThat(gateway.send("POST", PATH, both, HEADER, ACCOUNT).code()).isEqualTo("AccessDenied");
         assertThat(tag("env", "prod").status()).isEqualTo(204);
     }
 
