@@ -46,7 +46,7 @@ final class OidcDiscoveryKeySource implements JWKSetSource<SecurityContext> {
     }
 
     JWKSet read() throws IOException, ParseException {
-        return JWKSet.parse(documents.get(issuer, keysUrl()));
+        return JoseParser.keys(documents.get(issuer, keysUrl()));
     }
 
     private URI keysUrl() throws IOException, ParseException {

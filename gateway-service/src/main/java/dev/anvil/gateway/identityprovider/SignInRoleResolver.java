@@ -1,7 +1,6 @@
 package dev.anvil.gateway.identityprovider;
 
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.SignedJWT;
 import dev.anvil.model.AdminRole;
 import java.text.ParseException;
 import java.util.List;
@@ -31,7 +30,7 @@ public final class SignInRoleResolver {
             return Optional.empty();
         }
         try {
-            JWTClaimsSet claims = SignedJWT.parse(token).getJWTClaimsSet();
+            JWTClaimsSet claims = JoseParser.claims(JoseParser.token(token));
             return providerOf(String.valueOf(claims.getIssuer()))
                     .flatMap(provider -> provider.rolesByGroup()
                             .roleFor(TokenClaimsConverter.texts(claims.getClaims())

@@ -107,21 +107,21 @@ public final class WebIdentityVerifier {
                     INVALID_TOKEN, "The token is longer than " + MAX_CHARACTERS + " characters");
         }
         try {
-            SignedJWT jwt = SignedJWT.parse(token);
+            SignedJWT jwt = JoseParser.token(token);
             if (!ALGORITHMS.contains(jwt.getHeader().getAlgorithm())) {
                 throw new InvalidWebIdentityException(
                         INVALID_TOKEN, "The token is not signed by RSA or ECDSA, the supported algorithms");
             }
             return jwt;
-        } catch (ParseException | IllegalArgumentException _) {
+        } catch (ParseException _) {
             throw new InvalidWebIdentityException(INVALID_TOKEN, "The token is not a signed JSON Web Token");
         }
     }
 
     private static JWTClaimsSet claims(SignedJWT jwt) throws InvalidWebIdentityException {
         try {
-            return jwt.getJWTClaimsSet();
-        } catch (ParseException | IllegalArgumentException _) {
+            return JoseParser.claims(jwt);
+        } catch (ParseException _) {
             throw new InvalidWebIdentityException(INVALID_TOKEN, "The token has invalid claims");
         }
     }

@@ -4,6 +4,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import dev.anvil.gateway.cache.CredentialLookup;
 import dev.anvil.gateway.catalogue.Credential;
+import dev.anvil.gateway.identityprovider.JoseParser;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.model.AdminRole;
 import java.nio.charset.StandardCharsets;
@@ -68,8 +69,8 @@ public final class MinioMetricsEndpoint {
 
     private Optional<Credential> verify(String token) {
         try {
-            SignedJWT jwt = SignedJWT.parse(token);
-            JWTClaimsSet claims = jwt.getJWTClaimsSet();
+            SignedJWT jwt = JoseParser.token(token);
+            JWTClaimsSet claims = JoseParser.claims(jwt);
             if (!"prometheus".equals(claims.getIssuer())
                     || claims.getExpirationTime() == null
                     || !claims.getExpirationTime().toInstant().isAfter(clock.instant())) {

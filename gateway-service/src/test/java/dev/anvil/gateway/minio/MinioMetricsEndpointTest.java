@@ -44,6 +44,11 @@ class MinioMetricsEndpointTest {
         return "Bearer " + input + "." + base64.encodeToString(mac.doFinal(input.getBytes(StandardCharsets.UTF_8)));
     }
 
+    private static String withHeader(String json) {
+        byte[] header = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        return "Bearer " + Base64.getUrlEncoder().withoutPadding().encodeToString(header) + ".e30.AAAA";
+    }
+
     @Test
     void onlyTokensOfKeysWithAnAdminRoleAreAccepted() throws GeneralSecurityException {
         String valid = "{'iss':'prometheus','sub':'VIEWER','exp':101}";
@@ -54,6 +59,8 @@ class MinioMetricsEndpointTest {
         for (String invalid : List.of(
                 "",
                 "Bearer a.b.c",
+                withHeader("null"),
+                withHeader("{'alg':'HS512','jwk':{'kty':'RSA','n':'AQAB','e':'AQAB','oth':[{}]}}"),
                 bearer(valid, "wrong"),
                 bearer("null", "secret"),
                 bearer(valid.replace("101", "100"), "secret"),
