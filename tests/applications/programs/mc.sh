@@ -43,18 +43,18 @@ cat > no-tags.json <<'END'
 END
 . users.sh
 . keys.sh
-mc admin accesskey create mary --access-key mary-reader --secret-key reader-secret --policy no-tags.json
-mc alias set reader "$ANVIL_S3_ENDPOINT" mary-reader reader-secret --api S3v4
+mc admin accesskey create mary --access-key mary-album-reader --secret-key reader-secret --policy no-tags.json
+mc alias set reader "$ANVIL_S3_ENDPOINT" mary-album-reader reader-secret --api S3v4
 expect_equal reader/albums/cover.jpg "$(mc find reader/albums --metadata author=mary)"
 expect_equal '' "$(mc find reader/albums --tags kind=cover)"
 
 # Access keys of a user
-expect_equal mary "$(mc --json admin accesskey info mary mary-reader | field parentUser)"
-[[ $(mc admin accesskey list mary) = *mary-reader* ]] || fail 'The new access key is not listed'
+expect_equal mary "$(mc --json admin accesskey info mary mary-album-reader | field parentUser)"
+[[ $(mc admin accesskey list mary) = *mary-album-reader* ]] || fail 'The new access key is not listed'
 refused 'policy of their own' mc admin accesskey create reader
 refused super-admin mc admin accesskey create mary john
-mc admin accesskey remove mary mary-reader
-[[ $(mc admin user svcacct list mary mary) != *mary-reader* ]] || fail 'The removed access key is listed'
+mc admin accesskey remove mary mary-album-reader
+[[ $(mc admin user svcacct list mary mary) != *mary-album-reader* ]] || fail 'The removed access key is listed'
 
 # MinIO's policies for its administration
 cat > admin.json <<'END'

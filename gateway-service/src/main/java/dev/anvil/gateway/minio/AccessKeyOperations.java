@@ -64,6 +64,10 @@ final class AccessKeyOperations {
             @Nullable String newExpiration) {}
 
     static Created add(MinioAdminCallContext call) {
+        if (!call.isAdministrator()) {
+            call.requireNotDenied("iam:CreateAccessKey");
+            call.requireNotDenied("admin:CreateServiceAccount");
+        }
         NewKey key = call.encryptedBody(NewKey.class);
         Map<String, String> parameters =
                 owner(call, Optional.ofNullable(key.targetUser()).orElse(""));
@@ -251,7 +255,9 @@ final class AccessKeyOperations {
             throw MinioAdminException.notAnAdministrator();
         }
         for (String user : names.isEmpty() ? List.of(call.caller().name()) : names) {
-            users.put(user, new UserKeys(withKeys ? keys(call, user) : List.of()));
+            // IAM must authorize other callers than administrators before the costly encryption of the response.
+            List<KeySummary> keys = withKeys || !call.isAdministrator() ? keys(call, user) : List.of();
+            users.put(user, new UserKeys(withKeys ? keys : List.of()));
         }
         return users;
     }

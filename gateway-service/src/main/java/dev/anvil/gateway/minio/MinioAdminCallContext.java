@@ -1,9 +1,12 @@
 package dev.anvil.gateway.minio;
 
+import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.query.AwsQueryApi;
+import dev.anvil.gateway.query.AwsQueryConditionKeys;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
+import dev.anvil.policy.ConditionContext;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
 import dev.anvil.s3.xml.XmlWriter;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -72,6 +76,31 @@ final class MinioAdminCallContext {
     /** Other callers can only manage their own access keys. */
     boolean isAdministrator() {
         return administrator;
+    }
+
+    /**
+     * Refuses a caller whose policies deny the action on its own user whatever the body contains. This saves the costly
+     * decryption; IAM decides about all other requests afterwards.
+     */
+    void requireNotDenied(String action) {
+        ConditionContext known = new AwsQueryConditionKeys(queryRequest(action, Map.of()));
+        AtomicBoolean undecided = new AtomicBoolean();
+        boolean denied = Authorizer.denies(caller(), action, caller().arn(), key -> {
+            List<String> values = known.of(key);
+            if (values.isEmpty()) {
+                undecided.set(true);
+            }
+            return values;
+        });
+        if (denied && !undecided.get()) {
+            throw new MinioAdminException(
+                    403, "AccessDenied", "A policy of " + caller().arn() + " explicitly denies " + action + ".");
+        }
+    }
+
+    private AwsQueryRequest queryRequest(String action, Map<String, String> parameters) {
+        return new AwsQueryRequest(
+                request.requestId(), request.received(), request.origin(), caller(), action, parameters);
     }
 
     Instant received() {
@@ -139,8 +168,7 @@ final class MinioAdminCallContext {
             requireAllRead();
         }
         try {
-            Consumer<XmlWriter> result = iam.execute(new AwsQueryRequest(
-                    request.requestId(), request.received(), request.origin(), caller(), action, parameters));
+            Consumer<XmlWriter> result = iam.execute(queryRequest(action, parameters));
             ByteArrayOutputStream xml = new ByteArrayOutputStream();
             XmlWriter writer = new XmlWriter(xml).open("Result");
             result.accept(writer);

@@ -8,10 +8,12 @@ import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.model.AdminRole;
+import dev.anvil.model.AppId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -63,6 +65,9 @@ final class MinioAdminOperations implements MinioAdminApi {
 
     /** The cipher derives one key at a time. Users take turns, so that they cannot keep administrators from it. */
     private final Semaphore turnOfUsers = new Semaphore(1, true);
+
+    /** The users that have the turn or wait for it. Each has one place, so that it cannot fill the queue. */
+    private final Set<AppId> activeUsers = ConcurrentHashMap.newKeySet();
 
     MinioAdminOperations(
             AwsQueryApi iam, CredentialLookup credentials, PayloadCipher cipher, AdminInfoOperation servers) {
@@ -143,9 +148,27 @@ final class MinioAdminOperations implements MinioAdminApi {
         if (!FOR_ALL_USERS.contains(request.operation())) {
             throw MinioAdminException.notAnAdministrator();
         }
+        Caller.App user = request.key().owner();
+        if (user.session() != null || user.permissions().accessKeyPolicy() != null) {
+            throw new MinioAdminException(
+                    403,
+                    "AccessDenied",
+                    "Temporary credentials and access keys with a policy of their own cannot manage access keys.");
+        }
+        if (!activeUsers.add(user.id())) {
+            throw new MinioAdminException(503, "SlowDown", "Another request of this user is in progress. Try again.");
+        }
+        try {
+            return executeInTurn(operation, new MinioAdminCallContext(request, false, iam, cipher));
+        } finally {
+            activeUsers.remove(user.id());
+        }
+    }
+
+    private S3Response executeInTurn(Operation operation, MinioAdminCallContext call) {
         PayloadCipher.acquire(turnOfUsers, MAX_WAIT_OF_USERS);
         try {
-            return operation.execute(new MinioAdminCallContext(request, false, iam, cipher));
+            return operation.execute(call);
         } finally {
             turnOfUsers.release();
         }

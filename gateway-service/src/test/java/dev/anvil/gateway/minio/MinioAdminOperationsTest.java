@@ -1,8 +1,11 @@
 package dev.anvil.gateway.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import dev.anvil.gateway.catalogue.Credential;
+import dev.anvil.gateway.catalogue.IamUser;
+import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.memory.MemoryBuckets;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.MemoryUsage;
@@ -40,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MinioAdminOperationsTest {
     private static final String SECRET = "secret";
+    private static final RegionName REGION = new RegionName("eu-test-1");
 
     private final PayloadCipher cipher = new PayloadCipher(new SecureRandom(), Duration.ofSeconds(10));
     private final FakeIam iam = new FakeIam();
@@ -60,6 +65,7 @@ class MinioAdminOperationsTest {
         private final Map<String, String> errors = new HashMap<>();
         private final List<String> changes = new ArrayList<>();
         private int calls;
+        private Runnable duringCall = () -> {};
 
         @Override
         public String service() {
@@ -79,6 +85,7 @@ class MinioAdminOperationsTest {
         @Override
         public Consumer<XmlWriter> execute(AwsQueryRequest request) {
             calls++;
+            duringCall.run();
             String error = errors.get(request.action());
             if (error != null) {
                 throw new AwsQueryException(error.equals("NoSuchEntity") ? 404 : 400, error, "refused");
@@ -101,18 +108,25 @@ class MinioAdminOperationsTest {
     /** Returns the body of the response, or the code of the error. */
     private String call(String operation, String query, byte[] body) throws IOException {
         Credential credential = MemoryGateway.credential("acme", "KEY", role, new AppPolicy("*", "*"));
-        RegionName region = new RegionName("eu-test-1");
-        MinioAdminApi api = new MinioAdminOperations(
+        return call(api(credential), credential, operation, query, body);
+    }
+
+    private MinioAdminApi api(Credential credential) {
+        return new MinioAdminOperations(
                 iam,
                 _ -> Optional.of(credential),
                 cipher,
                 new AdminInfoOperation(
-                        () -> cluster, new MemoryBuckets(InstantSource.system()), new MemoryUsage(), region));
+                        () -> cluster, new MemoryBuckets(InstantSource.system()), new MemoryUsage(), REGION));
+    }
+
+    private static String call(MinioAdminApi api, Credential credential, String operation, String query, byte[] body)
+            throws IOException {
         try {
             S3Response response = api.execute(new MinioAdminRequest(
                     "1",
                     Instant.EPOCH,
-                    new RequestOrigin("http", "localhost", "/", "127.0.0.1", region, false),
+                    new RequestOrigin("http", "localhost", "/", "127.0.0.1", REGION, false),
                     operation,
                     QueryParameters.parse(query),
                     body,
@@ -156,6 +170,60 @@ class MinioAdminOperationsTest {
             assertThat(call(operation, "accessKey=bob", "")).as(operation).isEqualTo("AccessDenied");
         }
         assertThat(iam.calls).isZero();
+    }
+
+    private static Credential user(String statement, @Nullable String keyPolicy) {
+        Credential key = MemoryGateway.credential("acme", "KEY", AdminRole.NONE);
+        PrincipalPolicies policies =
+                new PrincipalPolicies(List.of(new PrincipalPolicies.Named("own", document(statement))), null);
+        return new Credential(
+                key.app(),
+                key.appName(),
+                "KEY",
+                SECRET,
+                key.tenant(),
+                List.of(),
+                AdminRole.NONE,
+                true,
+                null,
+                List.of(),
+                new IamUser("AIDA", key.user().arn(), false, policies, List.of()),
+                keyPolicy);
+    }
+
+    private static String document(String statement) {
+        return ("{'Statement':{'Resource':'*'," + statement + "}}").replace('\'', '"');
+    }
+
+    private String addJunk(Credential user) throws IOException {
+        return call(api(user), user, "PUT add-service-account", "", new byte[60]);
+    }
+
+    @Test
+    void callersWithoutTheRightAreRefusedBeforeTheBodyIsDecrypted() throws IOException {
+        String all = "'Effect':'Allow','Action':'*'";
+        assertThat(addJunk(user(all, document(all)))).isEqualTo("AccessDenied");
+        assertThat(addJunk(user("'Effect':'Deny','Action':'iam:*'", null))).isEqualTo("AccessDenied");
+        assertThat(addJunk(user("'Effect':'Deny','Action':'admin:*'", null))).isEqualTo("AccessDenied");
+
+        String dependsOnBody = "'Effect':'Deny','Action':'admin:*',"
+                + "'Condition':{'NumericGreaterThanIfExists':{'svc:DurationSeconds':'3600'}}";
+        assertThat(addJunk(user(dependsOnBody, null))).isEqualTo("XMinioAdminConfigBadJSON");
+    }
+
+    @Test
+    void userHasOnlyOnePlaceInTheQueue() throws IOException {
+        Credential user = MemoryGateway.credential("acme", "KEY", AdminRole.NONE);
+        MinioAdminApi api = api(user);
+        String list = "GET list-service-accounts";
+        // The bound is below the time for which a request waits for its turn.
+        iam.duringCall =
+                () -> assertThat(assertTimeout(Duration.ofSeconds(4), () -> call(api, user, list, "", new byte[0])))
+                        .isEqualTo("SlowDown");
+        for (int i = 0; i < 2; i++) {
+            assertThat(decrypted(call(api, user, list, "", new byte[0]))).contains("accounts");
+        }
+        assertThat(iam.calls).isEqualTo(2);
     }
 
     @Test

@@ -31,6 +31,9 @@ final class MinioAdminActions implements IamActionFamily {
     /** A user with this many access keys cannot create another one itself. */
     static final int MAX_OWN_KEYS = 100;
 
+    /** Ids are unique in the installation, and MinIO's clients use the name of a new user as its id. */
+    private static final int MIN_OWN_KEY_ID_LENGTH = 16;
+
     /** The oldest access key is the one that an administrator gave to the user, which cannot delete it. */
     private static final String IS_FURTHER_KEY = """
             exists (select from access_key older where older.user_id = access_key.user_id
@@ -82,6 +85,11 @@ final class MinioAdminActions implements IamActionFamily {
         Identity user = lockCaller(call);
         Optional<Instant> latestExpiry = expiryOfCreator(user, call.name("CreatorAccessKeyId"));
         String id = keyId(call);
+        if (id.length() < MIN_OWN_KEY_ID_LENGTH || id.contains("@") || id.startsWith("ASIA")) {
+            throw invalid("The access key id " + id + " could be taken for the name of a user or for temporary"
+                    + " credentials. Omit it, or choose one with at least " + MIN_OWN_KEY_ID_LENGTH
+                    + " characters that has no '@' and does not begin with ASIA.");
+        }
         // The key with the name of its user does not appear in listings.
         if (id.equals(user.name()) || ownerOf(id).isPresent()) {
             throw new IamFailure(IamErrorCode.ENTITY_ALREADY_EXISTS, "The access key id " + id + " is in use.");

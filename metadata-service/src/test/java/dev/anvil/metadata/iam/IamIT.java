@@ -291,7 +291,7 @@ class IamIT {
             assertThat(request(user, "DeleteOwnAccessKey", "AccessKeyId", other).getErrorCode())
                     .isEqualTo("NoSuchEntity");
         }
-        for (String used : List.of(first, foreign, "self")) {
+        for (String used : List.of(first, foreign)) {
             assertThat(createOwnKey(second, "AccessKeyId", used).getErrorCode()).isEqualTo("EntityAlreadyExists");
         }
         assertThat(createOwnKey(first, "UserName", "neighbour").getErrorCode()).isEqualTo("ValidationError");
@@ -318,6 +318,20 @@ class IamIT {
         assertThat(createOwnKey(withPolicy).getErrorCode()).isEqualTo("AccessDenied");
         call("SetUserStatus", "UserName", "limited", "Status", "Inactive");
         assertThat(createOwnKey(first).getErrorCode()).isEqualTo("AccessDenied");
+    }
+
+    @Test
+    void ownAccessKeyCannotLookLikeAUserOrTemporaryCredentials() {
+        String name = "user-with-a-long-name";
+        String first = createApp(name, false, AdminRole.ADMIN_ROLE_NONE);
+        for (String id : List.of("bob", "fifteen-letters", "robert@example.org", "ASIA2345672345672345")) {
+            assertThat(createOwnKey(first, "AccessKeyId", id).getErrorCode())
+                    .as(id)
+                    .isEqualTo("ValidationError");
+        }
+        assertThat(createOwnKey(first, "AccessKeyId", name).getErrorCode()).isEqualTo("EntityAlreadyExists");
+        assertThat(createOwnKey(first, "AccessKeyId", "sixteen-letters-").getErrorCode())
+                .isEmpty();
     }
 
     @Test
