@@ -101,12 +101,18 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
         if (token != null) {
             throw new S3ErrorException(S3ErrorCode.INVALID_TOKEN);
         }
-        return new AccessKey<>(credential.secrets(), ownerOf(credential));
+        return new AccessKey<>(credential.secrets(), ownerOf(credential), secret -> ownerOf(credential, secret));
     }
 
     /** Returns the user that owns a permanent access key. */
     public Caller.App ownerOf(Credential credential) {
         return users.get(credential);
+    }
+
+    /** Returns the user as a caller that has used this secret, which may be an older one during a rotation. */
+    public Caller.App ownerOf(Credential credential, String secret) {
+        Caller.App user = users.get(credential);
+        return secret.equals(credential.clientSecret()) ? user : user.withSecret(SecretFingerprint.of(secret));
     }
 
     /** Returns the user with only the permissions in these scopes, which an access token may have. */
@@ -122,7 +128,8 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
                 permissions(PrincipalPolicies.of(scopes)),
                 user.principal(),
                 user.tags(),
-                user.session());
+                user.session(),
+                user.secret());
     }
 
     private Caller.App ownerOf(StsSession session) {
@@ -130,16 +137,23 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
         return session.roleId() == null ? userSession(session, state) : roleSession(session, state);
     }
 
-    /** A session is valid only while the access key that requested it is enabled. */
+    /** A session is valid only while the access key that requested it is enabled and accepts the same secret. */
     private Caller.App userSession(StsSession session, SessionState state) {
-        Credential parent = Optional.ofNullable(session.parent())
-                .flatMap(key -> credentials
-                        .find(key.accessKeyId())
-                        .filter(found -> found.app().toString().equals(key.user())))
+        StsSession.Parent key = session.parent();
+        if (key == null) {
+            throw new S3ErrorException(S3ErrorCode.INVALID_TOKEN);
+        }
+        Credential parent = credentials
+                .find(key.accessKeyId())
+                .filter(found -> found.app().toString().equals(key.user()))
                 .filter(Credential::enabled)
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.INVALID_TOKEN));
         CachedOwner cached = state.cached;
         if (cached == null || cached.source() != parent) {
+            if (parent.secrets().stream()
+                    .noneMatch(secret -> SecretFingerprint.of(secret).equals(key.secret()))) {
+                throw new S3ErrorException(S3ErrorCode.INVALID_TOKEN);
+            }
             Caller.App user = users.get(parent);
             cached = new CachedOwner(
                     parent,
@@ -156,7 +170,8 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
                                     : user.permissions().withUserSessionPolicies(state.sessionPolicies),
                             user.principal(),
                             user.tags(),
-                            session));
+                            session,
+                            null));
             state.cached = cached;
         }
         return cached.owner();
@@ -182,7 +197,8 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
                             limitBySession(rolePermissions.get(role), state),
                             RequestPrincipal.session(tenant.accountNames(), role.name(), session.name()),
                             mergeTags(role.tags(), session.tags()),
-                            session));
+                            session,
+                            null));
             state.cached = cached;
         }
         return cached.owner();
@@ -224,7 +240,8 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
                 policy == null ? permissions : permissions.withAccessKeyPolicy(parse("AccessKeyPolicy", policy)),
                 RequestPrincipal.user(tenant.accountNames(), credential.appName()),
                 user.tags(),
-                null);
+                null,
+                SecretFingerprint.of(credential.clientSecret()));
     }
 
     /** Returns the permissions that these policies grant, without those of a session. */

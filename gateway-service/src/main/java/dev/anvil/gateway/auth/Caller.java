@@ -37,6 +37,7 @@ public sealed interface Caller {
      * @param root whether this is the root user, which has all permissions in its account
      * @param principal the names by which policies of buckets and trust policies refer to the caller
      * @param session the session, if the credentials are temporary
+     * @param secret the secret that authenticated the caller, if it is one of a permanent access key
      */
     record App(
             AppId id,
@@ -49,10 +50,16 @@ public sealed interface Caller {
             EffectivePermissions permissions,
             RequestPrincipal principal,
             List<Tag> tags,
-            @Nullable StsSession session)
+            @Nullable StsSession session,
+            @Nullable SecretFingerprint secret)
             implements Caller {
         public App {
             tags = List.copyOf(tags);
+        }
+
+        App withSecret(SecretFingerprint other) {
+            return new App(
+                    id, name, tenant, accessKeyId, arn, userId, root, permissions, principal, tags, session, other);
         }
 
         /**

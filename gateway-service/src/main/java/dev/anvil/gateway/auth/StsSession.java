@@ -46,10 +46,11 @@ public record StsSession(
      * A permanent access key.
      *
      * @param user the id of its user, because another user can get the same access key id after a deletion
+     * @param secret the secret that requested the session
      */
-    public record Parent(String accessKeyId, String user) {
-        public static Parent of(String accessKeyId, AppId user) {
-            return new Parent(accessKeyId, user.toString());
+    public record Parent(String accessKeyId, String user, SecretFingerprint secret) {
+        public static Parent of(String accessKeyId, AppId user, SecretFingerprint secret) {
+            return new Parent(accessKeyId, user.toString(), secret);
         }
     }
 
@@ -79,7 +80,7 @@ public record StsSession(
                 secret,
                 issued,
                 expires,
-                Parent.of(caller.accessKeyId(), caller.id()),
+                Parent.of(caller.accessKeyId(), caller.id(), Objects.requireNonNull(caller.secret())),
                 null,
                 "",
                 policies,

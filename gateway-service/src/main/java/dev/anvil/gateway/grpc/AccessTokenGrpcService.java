@@ -93,7 +93,12 @@ final class AccessTokenGrpcService extends AuthServiceImplBase {
                             : "the temporary credentials are wrong or have expired");
         }
         return GetAccessTokenResponse.newBuilder()
-                .setAccessToken(tokens.issue(request.getClientId(), key.get().owner(), scopes, session))
+                .setAccessToken(tokens.issue(
+                        request.getClientId(),
+                        key.get().owner(),
+                        session.isEmpty() ? request.getClientSecret() : "",
+                        scopes,
+                        session))
                 .setExpiresIn(JwtAccessTokenCodec.LIFETIME.toSeconds())
                 .build();
     }

@@ -44,9 +44,14 @@ record ApiCaller(
         scopes = List.copyOf(scopes);
     }
 
-    ApiCaller(Credential credential, List<AppPolicy> scopes, AccessKeyResolver keys, ConditionContext conditionKeys) {
+    ApiCaller(
+            Credential credential,
+            String secret,
+            List<AppPolicy> scopes,
+            AccessKeyResolver keys,
+            ConditionContext conditionKeys) {
         this(
-                keys.ownerOf(credential),
+                keys.ownerOf(credential, secret),
                 credential.clientId(),
                 credential.adminRole(),
                 // The policy of an access key does not limit the apps to which it would pass on permissions.

@@ -134,8 +134,12 @@ final class BearerInterceptor implements ServerInterceptor {
                 .filter(Credential::enabled)
                 .filter(credential -> claims.app().isEmpty()
                         || claims.app().equals(credential.app().toString()))
-                .map(credential -> new ApiCaller(credential, scopes, keys, conditionKeys))
-                .orElseThrow(() -> invalidToken("the app of this access token was deleted or disabled"));
+                .flatMap(credential -> credential.secrets().stream()
+                        .filter(secret -> tokens.matchesSecret(claims, secret))
+                        .findFirst()
+                        .map(secret -> new ApiCaller(credential, secret, scopes, keys, conditionKeys)))
+                .orElseThrow(() -> invalidToken(
+                        "the app of this access token was deleted or disabled, or its secret was replaced"));
     }
 
     private ApiCaller sessionCaller(

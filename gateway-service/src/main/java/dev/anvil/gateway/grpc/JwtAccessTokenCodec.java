@@ -1,5 +1,6 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.gateway.auth.SecretFingerprint;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -28,13 +29,23 @@ final class JwtAccessTokenCodec {
      * The claims of a token, named as in RFC 7519; times are in seconds. The session token is empty if there is none.
      *
      * @param app the owner of a permanent access key, because another app can get the same client id after a deletion
+     * @param secretHash identifies the secret of that key. The hash has a key, because clients can read the claims
      */
-    record Claims(String iss, String sub, String app, long iat, long exp, List<String> scopes, String session) {
+    record Claims(
+            String iss,
+            String sub,
+            String app,
+            String secretHash,
+            long iat,
+            long exp,
+            List<String> scopes,
+            String session) {
         Claims {
             scopes = List.copyOf(scopes);
             // Absent in tokens of an earlier version.
             session = Objects.requireNonNullElse(session, "");
             app = Objects.requireNonNullElse(app, "");
+            secretHash = Objects.requireNonNullElse(secretHash, "");
         }
     }
 
@@ -57,11 +68,21 @@ final class JwtAccessTokenCodec {
         this.clock = clock;
     }
 
-    /** @param session the session token, if the credentials are temporary */
-    String issue(String clientId, String app, List<String> scopes, String session) {
+    /**
+     * @param secret the secret with which the token ends, or empty if it ends with its session
+     * @param session the session token, if the credentials are temporary
+     */
+    String issue(String clientId, String app, String secret, List<String> scopes, String session) {
         Instant now = clock.instant();
         Claims claims = new Claims(
-                ISSUER, clientId, app, now.getEpochSecond(), now.plus(LIFETIME).getEpochSecond(), scopes, session);
+                ISSUER,
+                clientId,
+                app,
+                secret.isEmpty() ? "" : hash(signingKey, secret),
+                now.getEpochSecond(),
+                now.plus(LIFETIME).getEpochSecond(),
+                scopes,
+                session);
         String signingInput = encode(json.writeValueAsBytes(new Header(ALGORITHM, "JWT")))
                 + "."
                 + encode(json.writeValueAsBytes(claims));
@@ -85,6 +106,17 @@ final class JwtAccessTokenCodec {
             throw invalidToken("the access token has expired: request a new one");
         }
         return claims;
+    }
+
+    /** Returns whether the token was requested with this secret. Tokens of an earlier version name none. */
+    boolean matchesSecret(Claims claims, String secret) {
+        return claims.secretHash().isEmpty()
+                || acceptedKeys.stream().anyMatch(key -> hash(key, secret).equals(claims.secretHash()));
+    }
+
+    /** Users choose their secrets. A fingerprint has no dot, so its signature is never that of a token. */
+    private static String hash(AccessTokenSigningKey key, String secret) {
+        return encode(key.sign(SecretFingerprint.of(secret).value()));
     }
 
     private Claims parse(String signingInput) {

@@ -58,6 +58,7 @@ public final class AdministratorIamExecutor {
                 EffectivePermissions.ROOT,
                 RequestPrincipal.user(account.accountNames(), administrator.name()),
                 List.of(),
+                null,
                 null);
         RequestOrigin origin = new RequestOrigin("https", "", "/", "", region, false);
         try {

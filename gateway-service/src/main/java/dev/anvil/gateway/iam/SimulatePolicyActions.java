@@ -204,6 +204,7 @@ final class SimulatePolicyActions {
                         ? RequestPrincipal.session(account, name, "simulation")
                         : RequestPrincipal.user(account, name),
                 tags,
+                null,
                 null);
     }
 

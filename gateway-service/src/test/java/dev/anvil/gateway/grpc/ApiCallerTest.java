@@ -20,6 +20,7 @@ class ApiCallerTest {
     private static ApiCaller caller(List<AppPolicy> scopes) {
         return new ApiCaller(
                 MemoryGateway.credential("acme", "ID", AdminRole.NONE, new AppPolicy("*", "*")),
+                "secret",
                 scopes,
                 MemoryGateway.accessKeys(_ -> Optional.empty()),
                 ConditionContext.NONE);

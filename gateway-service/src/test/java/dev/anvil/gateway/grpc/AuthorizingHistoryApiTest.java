@@ -398,6 +398,7 @@ class AuthorizingHistoryApiTest {
     void credentialsDoNotExceedTheScopesOfTheToken() {
         ApiCaller caller = new ApiCaller(
                 MemoryGateway.credential("acme", "KEY", AdminRole.NONE, new AppPolicy("*", "*")),
+                "secret",
                 List.of(
                         new AppPolicy("bucket:*", "*"),
                         new AppPolicy("object:read", "*"),
@@ -454,7 +455,7 @@ class AuthorizingHistoryApiTest {
 
     private ApiCaller caller(Credential credential) {
         credentials.put(credential.clientId(), credential);
-        return new ApiCaller(credential, List.of(), keys, ConditionContext.NONE);
+        return new ApiCaller(credential, "secret", List.of(), keys, ConditionContext.NONE);
     }
 
     private boolean allows(ApiCaller caller, String method, String request) {

@@ -22,7 +22,8 @@ final class JwtAccessTokenCodecTest {
 
     @Test
     void tokenContainsItsClaims() {
-        JwtAccessTokenCodec.Claims claims = tokens.verify(tokens.issue("CLIENT", "", List.of("object:read|a/*"), ""));
+        JwtAccessTokenCodec.Claims claims =
+                tokens.verify(tokens.issue("CLIENT", "", "", List.of("object:read|a/*"), ""));
         assertThat(claims.sub()).isEqualTo("CLIENT");
         assertThat(claims.iss()).isEqualTo("anvil");
         assertThat(claims.exp()).isEqualTo(NOW.getEpochSecond() + 3600);
@@ -31,7 +32,7 @@ final class JwtAccessTokenCodecTest {
 
     @Test
     void tokenExpires() {
-        String token = tokens.issue("CLIENT", "", List.of(), "");
+        String token = tokens.issue("CLIENT", "", "", List.of(), "");
         now = NOW.plusSeconds(3599);
         assertThat(tokens.verify(token).sub()).isEqualTo("CLIENT");
         now = NOW.plusSeconds(3600);
@@ -40,7 +41,7 @@ final class JwtAccessTokenCodecTest {
 
     @Test
     void refusesForgedTokens() {
-        String token = tokens.issue("CLIENT", "", List.of(), "");
+        String token = tokens.issue("CLIENT", "", "", List.of(), "");
         String[] parts = token.split("\\.", -1);
         String none = base64("{\"alg\":\"none\",\"typ\":\"JWT\"}");
         String admin = base64("{\"iss\":\"anvil\",\"sub\":\"ADMIN\",\"iat\":0,\"exp\":99999999999,\"scopes\":[]}");
@@ -53,7 +54,7 @@ final class JwtAccessTokenCodecTest {
             "",
             "..",
             new JwtAccessTokenCodec(AccessTokenSigningKey.of("another secret of length"), List.of(), clock)
-                    .issue("CLIENT", "", List.of(), "")
+                    .issue("CLIENT", "", "", List.of(), "")
         }) {
             assertThatThrownBy(() -> tokens.verify(forged)).as(forged).isInstanceOf(ServiceFailure.class);
         }
@@ -70,11 +71,11 @@ final class JwtAccessTokenCodecTest {
         JwtAccessTokenCodec before = new JwtAccessTokenCodec(old, List.of(fresh), clock);
         JwtAccessTokenCodec after = new JwtAccessTokenCodec(fresh, List.of(old), clock);
         JwtAccessTokenCodec done = new JwtAccessTokenCodec(fresh, List.of(), clock);
-        assertThat(before.verify(after.issue("CLIENT", "", List.of(), "")).sub())
+        assertThat(before.verify(after.issue("CLIENT", "", "", List.of(), "")).sub())
                 .isEqualTo("CLIENT");
-        assertThat(after.verify(before.issue("CLIENT", "", List.of(), "")).sub())
+        assertThat(after.verify(before.issue("CLIENT", "", "", List.of(), "")).sub())
                 .isEqualTo("CLIENT");
-        assertThatThrownBy(() -> done.verify(before.issue("CLIENT", "", List.of(), "")))
+        assertThatThrownBy(() -> done.verify(before.issue("CLIENT", "", "", List.of(), "")))
                 .isInstanceOf(ServiceFailure.class);
     }
 

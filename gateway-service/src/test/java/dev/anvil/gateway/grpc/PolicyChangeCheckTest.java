@@ -23,6 +23,7 @@ class PolicyChangeCheckTest {
     private static ApiCaller caller(AdminRole role, AppPolicy... grants) {
         return new ApiCaller(
                 MemoryGateway.credential("acme", "ID", role, grants),
+                "secret",
                 List.of(),
                 MemoryGateway.accessKeys(_ -> Optional.empty()),
                 ConditionContext.NONE);
@@ -108,6 +109,7 @@ class PolicyChangeCheckTest {
                         List.of(),
                         new IamUser("AIDA", "arn:aws:iam::123456789012:user/app", false, policies, List.of()),
                         keyPolicy),
+                "secret",
                 List.of(),
                 MemoryGateway.accessKeys(_ -> Optional.empty()),
                 ConditionContext.NONE);

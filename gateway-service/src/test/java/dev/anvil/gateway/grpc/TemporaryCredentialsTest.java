@@ -9,6 +9,7 @@ import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.GetAccessTokenRequest;
 import dev.anvil.api.v1.ListBucketsRequest;
+import dev.anvil.gateway.auth.SecretFingerprint;
 import dev.anvil.gateway.auth.SessionTokenCodec;
 import dev.anvil.gateway.auth.StsSession;
 import dev.anvil.gateway.catalogue.Credential;
@@ -44,7 +45,7 @@ class TemporaryCredentialsTest {
                 "temporary-secret",
                 now,
                 now.plusSeconds(900),
-                StsSession.Parent.of(PARENT, parent.app()),
+                StsSession.Parent.of(PARENT, parent.app(), SecretFingerprint.of(parent.clientSecret())),
                 null,
                 "",
                 List.of(),
@@ -94,6 +95,44 @@ class TemporaryCredentialsTest {
         assertThatThrownBy(() -> buckets(token))
                 .isInstanceOf(StatusRuntimeException.class)
                 .hasMessageContaining("UNAUTHENTICATED");
+    }
+
+    @Test
+    void accessTokenEndsWithTheSecretThatRequestedIt() {
+        Credential key = MemoryGateway.credential("acme", PARENT, AdminRole.NONE, new AppPolicy("*", "*"));
+        api.credentials.put(PARENT, withNewSecret(key, List.of(new Credential.RetiringSecret("old", Instant.MAX))));
+        String ofOld = accessTokenOfParent("old");
+        String ofNew = accessTokenOfParent("new");
+        assertThat(buckets(ofOld)).isZero();
+
+        api.credentials.put(PARENT, withNewSecret(key, List.of()));
+        assertThatThrownBy(() -> buckets(ofOld)).hasMessageContaining("UNAUTHENTICATED");
+        assertThat(buckets(ofNew)).isZero();
+    }
+
+    private String accessTokenOfParent(String secret) {
+        return AuthServiceGrpc.newBlockingStub(api.channel)
+                .getAccessToken(GetAccessTokenRequest.newBuilder()
+                        .setClientId(PARENT)
+                        .setClientSecret(secret)
+                        .build())
+                .getAccessToken();
+    }
+
+    private static Credential withNewSecret(Credential key, List<Credential.RetiringSecret> retiring) {
+        return new Credential(
+                key.app(),
+                key.appName(),
+                PARENT,
+                "new",
+                key.tenant(),
+                key.grants(),
+                key.adminRole(),
+                true,
+                null,
+                retiring,
+                key.user(),
+                null);
     }
 
     /** Users choose the ids of their access keys, so one could get a token for the id of a future user. */

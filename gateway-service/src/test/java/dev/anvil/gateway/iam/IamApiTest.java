@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.auth.Caller;
+import dev.anvil.gateway.auth.SecretFingerprint;
 import dev.anvil.gateway.auth.SessionTokenCodec;
 import dev.anvil.gateway.auth.StsSession;
 import dev.anvil.gateway.cache.CatalogueChangeListener;
@@ -183,7 +184,7 @@ class IamApiTest {
                 "secret",
                 Instant.EPOCH,
                 Instant.parse("2100-01-01T00:00:00Z"),
-                StsSession.Parent.of("KEY", credential.app()),
+                StsSession.Parent.of("KEY", credential.app(), SecretFingerprint.of(credential.clientSecret())),
                 null,
                 "",
                 List.of(),

@@ -126,6 +126,31 @@ class UserSessionIssuerTest {
     }
 
     @Test
+    void sessionEndsWithTheSecretThatRequestedIt() {
+        String before = assume(user(), Map.of());
+        stored = Optional.of(withSecrets("new", List.of(new Credential.RetiringSecret("secret", NOW.plusSeconds(60)))));
+        String ofOld = assume(keys.find("KEY", null).signer().apply("secret"), Map.of());
+        String ofNew = assume(keys.find("KEY", null).signer().apply("new"), Map.of());
+        for (String session : List.of(before, ofOld, ofNew)) {
+            assertThat(allowedActions(session)).hasSize(2);
+        }
+
+        stored = stored.flatMap(key -> key.asOf(NOW.plusSeconds(60)));
+        assertThatThrownBy(() -> owner(before)).isInstanceOf(S3ErrorException.class);
+        assertThatThrownBy(() -> owner(ofOld)).isInstanceOf(S3ErrorException.class);
+        assertThat(allowedActions(ofNew)).hasSize(2);
+
+        stored = Optional.of(withSecrets("reset", List.of()));
+        assertThatThrownBy(() -> owner(ofNew)).isInstanceOf(S3ErrorException.class);
+    }
+
+    private static Credential withSecrets(String secret, List<Credential.RetiringSecret> retiring) {
+        IamUser user = key(EVE, true, ALL, null).user();
+        return new Credential(
+                EVE, "eve", "KEY", secret, ACME, List.of(), AdminRole.NONE, true, null, retiring, user, null);
+    }
+
+    @Test
     void sessionCannotStartAnother() {
         Caller.App session = owner(assume(user(), Map.of()));
         assertRefused("AccessDenied", () -> assume(session, Map.of()));

@@ -93,7 +93,7 @@ public final class Authenticator<O> {
         AccessKey<O> accessKey = findKey(signature.accessKeyId(), request);
         VerifiedKey key = verifySignature(request, signature, Hashes.sha256Hex(body), accessKey);
         requireSignedHeaders(signature, request);
-        return new AccessKey<>(List.of(key.secret()), accessKey.owner());
+        return new AccessKey<>(List.of(key.secret()), accessKey.signer().apply(key.secret()));
     }
 
     private AuthenticatedRequest<O> anonymous(SignedRequest request) {
@@ -111,13 +111,13 @@ public final class Authenticator<O> {
         String payload = ContentSha256HeaderParser.of(signature, request);
         checkTime(request, signature);
         AccessKey<O> accessKey = findKey(signature.accessKeyId(), request);
-        SigningKey key = verifySignature(request, signature, payload, accessKey).signingKey();
+        VerifiedKey key = verifySignature(request, signature, payload, accessKey);
         requireSignedHeaders(signature, request);
         return new AuthenticatedRequest<>(
-                accessKey.owner(),
+                accessKey.signer().apply(key.secret()),
                 ContentSha256HeaderParser.payloadVerification(
                         ContentSha256HeaderParser.expectedPayload(payload, request.headers()),
-                        () -> new SigV4ChunkSignatureVerifier(key, signature)),
+                        () -> new SigV4ChunkSignatureVerifier(key.signingKey(), signature)),
                 HoistedHeaderMerger.mergeSigV4(request),
                 false);
     }
@@ -144,12 +144,12 @@ public final class Authenticator<O> {
 
     private O verifySigV2(SignedRequest request, String accessKeyId, List<String> stringsToSign, String signature) {
         AccessKey<O> accessKey = findKey(accessKeyId, request);
-        if (accessKey.secrets().stream()
-                .noneMatch(secret -> stringsToSign.stream()
-                        .anyMatch(text -> SigV2Signature.isSignatureOf(text, secret, signature)))) {
-            throw mismatch(accessKeyId, stringsToSign.getFirst(), signature);
-        }
-        return accessKey.owner();
+        return accessKey.secrets().stream()
+                .filter(secret ->
+                        stringsToSign.stream().anyMatch(text -> SigV2Signature.isSignatureOf(text, secret, signature)))
+                .findFirst()
+                .map(accessKey.signer())
+                .orElseThrow(() -> mismatch(accessKeyId, stringsToSign.getFirst(), signature));
     }
 
     /** For requests that have no signing key for chunks. */

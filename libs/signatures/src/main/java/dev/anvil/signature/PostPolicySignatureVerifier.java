@@ -50,11 +50,11 @@ public final class PostPolicySignatureVerifier<O> {
         scopeCheck.check(new UnverifiedSignature(
                 accessKeyId, scope, List.of(), signature, date, UnverifiedSignature.Kind.QUERY));
         AccessKey<O> accessKey = keys.find(accessKeyId, fields.get(Authenticator.SECURITY_TOKEN));
-        if (accessKey.secrets().stream()
-                .noneMatch(secret -> SigningKey.of(secret, scope).isSignatureOf(policy, signature))) {
-            throw Authenticator.mismatch(accessKeyId, policy, signature);
-        }
-        return accessKey.owner();
+        return accessKey.secrets().stream()
+                .filter(secret -> SigningKey.of(secret, scope).isSignatureOf(policy, signature))
+                .findFirst()
+                .map(accessKey.signer())
+                .orElseThrow(() -> Authenticator.mismatch(accessKeyId, policy, signature));
     }
 
     private O verifySigV2(String policy, Map<String, String> fields) {
@@ -62,10 +62,11 @@ public final class PostPolicySignatureVerifier<O> {
         String accessKeyId = required(fields, "awsaccesskeyid");
         String signature = required(fields, "signature");
         AccessKey<O> accessKey = keys.find(accessKeyId, fields.get(Authenticator.SECURITY_TOKEN));
-        if (accessKey.secrets().stream().noneMatch(secret -> SigV2Signature.isSignatureOf(policy, secret, signature))) {
-            throw Authenticator.mismatch(accessKeyId, policy, signature);
-        }
-        return accessKey.owner();
+        return accessKey.secrets().stream()
+                .filter(secret -> SigV2Signature.isSignatureOf(policy, secret, signature))
+                .findFirst()
+                .map(accessKey.signer())
+                .orElseThrow(() -> Authenticator.mismatch(accessKeyId, policy, signature));
     }
 
     private static String required(Map<String, String> fields, String name) {

@@ -36,7 +36,8 @@ final class Example {
         if (!accessKeyId.equals(ACCESS_KEY)) {
             throw new S3ErrorException(S3ErrorCode.INVALID_ACCESS_KEY_ID);
         }
-        return new AccessKey<>(List.of(SECRET), OWNER);
+        // The examples sign with the older secret of a rotation, and the signer must be the one of that secret.
+        return new AccessKey<>(List.of("newer", SECRET), "other", secret -> secret.equals(SECRET) ? OWNER : "other");
     }
 
     static String authorization(String scope, String signedHeaders, String signature) {
