@@ -104,7 +104,7 @@ public final class Authorizer {
         return toResult(caller.permissions().evaluate(policyRequest)).decision() == AuthorizationDecision.ALLOWED;
     }
 
-    /** Returns whether a policy of the caller denies an action of another service, or its key or session excludes it. */
+    /** Returns whether a policy denies the caller an action of another service, or its key or session excludes it. */
     public static boolean denies(Caller.App caller, String action, String resource, ConditionContext conditionKeys) {
         PolicyRequest request =
                 new PolicyRequest(caller.principal(), action, resource, withCallerKeys(caller, conditionKeys));

@@ -116,8 +116,9 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
     }
 
     /**
-     * A header that the operation ignores must not satisfy a condition. Otherwise a permission for uploads with a certain
-     * access control list would allow any request that has this header, and one for copies any upload that names a source.
+     * A header that the operation ignores must not satisfy a condition. Otherwise a permission for uploads with a
+     * certain access control list would allow any request that has this header, and a permission for copies any upload
+     * that names a source.
      */
     private List<String> header(String name) {
         return isApplied(name) ? context.headers().all(name) : List.of();
