@@ -87,13 +87,7 @@ class ToolsScriptTest {
 
     private String fetchTools() throws IOException, InterruptedException {
         return Commands.run(
-                Map.of(
-                        "tools",
-                        folder.resolve("tools").toString(),
-                        "ANVIL_TEMURIN_API",
-                        address,
-                        "SERVER",
-                        address),
+                Map.of("tools", folder.resolve("tools").toString(), "ANVIL_TEMURIN_API", address, "SERVER", address),
                 "bash",
                 "-c",
                 SCRIPT,
