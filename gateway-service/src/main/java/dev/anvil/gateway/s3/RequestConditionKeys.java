@@ -23,6 +23,7 @@ import dev.anvil.gateway.body.FormUploadBody;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.ReplicaHeaders;
+import dev.anvil.s3.http.Rfc2047HeaderCodec;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -57,6 +58,10 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
             "x-amz-storage-class",
             "x-amz-website-redirect-location",
             "x-amz-meta-");
+
+    /** The prefixes of the headers that are decoded before they are stored. Policies must see the stored values. */
+    private static final List<String> STORED =
+            List.of("x-amz-tagging", "x-amz-storage-class", "x-amz-website-redirect-location", "x-amz-meta-");
 
     /** Condition keys whose names differ from those of the headers. */
     private static final Map<String, String> LOCK_HEADERS = Map.of(
@@ -121,7 +126,11 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
      * that names a source.
      */
     private List<String> header(String name) {
-        return isApplied(name) ? context.headers().all(name) : List.of();
+        if (!isApplied(name)) {
+            return List.of();
+        }
+        boolean isStored = STORED.stream().anyMatch(name::startsWith);
+        return (isStored ? Rfc2047HeaderCodec.decode(context.headers()) : context.headers()).all(name);
     }
 
     private boolean isApplied(String header) {
@@ -133,6 +142,9 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
         if (header.startsWith("x-amz-server-side-encryption-customer-")) {
             return upload || READS_OF_CONTENT.contains(operation);
         }
+        if (header.startsWith("x-amz-meta-") && operation == COPY_OBJECT) {
+            return copyReplaces("x-amz-metadata-directive");
+        }
         if (OF_NEW_OBJECTS.stream().anyMatch(header::startsWith)) {
             return upload;
         }
@@ -142,7 +154,9 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
         return switch (header) {
             // The handler of PutObjectTagging replaces the header by the tags of its document.
             case "x-amz-tagging" ->
-                operation == COPY_OBJECT ? copyReplacesTags() : upload || operation == PUT_OBJECT_TAGGING;
+                operation == COPY_OBJECT
+                        ? copyReplaces("x-amz-tagging-directive")
+                        : upload || operation == PUT_OBJECT_TAGGING;
             case "x-amz-metadata-directive", "x-amz-tagging-directive" -> operation == COPY_OBJECT;
             case "x-amz-object-ownership" -> operation == CREATE_BUCKET;
             case "x-amz-content-sha256" -> !(context.body() instanceof FormUploadBody);
@@ -150,9 +164,8 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
         };
     }
 
-    private boolean copyReplacesTags() {
-        return context.headers().all("x-amz-tagging-directive").contains("REPLACE")
-                || ReplicaHeaders.areIn(context.headers());
+    private boolean copyReplaces(String directive) {
+        return context.headers().all(directive).contains("REPLACE") || ReplicaHeaders.areIn(context.headers());
     }
 
     private List<String> parameter(String name) {

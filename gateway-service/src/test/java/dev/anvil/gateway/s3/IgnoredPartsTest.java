@@ -179,6 +179,7 @@ final class IgnoredPartsTest {
         "DELETE_OBJECT,           s3:x-amz-server-side-encryption, x-amz-server-side-encryption, AES256, AES256",
         "PUT_BUCKET_CORS,         s3:RequestObjectTag/a,       x-amz-tagging,                a=ok,       ok",
         "PUT_BUCKET_OWNERSHIP_CONTROLS, s3:x-amz-object-ownership, x-amz-object-ownership,   ObjectWriter, ObjectWriter",
+        "COPY_OBJECT,             s3:x-amz-meta-class,         x-amz-meta-class,             secret,     secret",
         "PUT_OBJECT_RETENTION,    s3:object-lock-mode,         x-amz-object-lock-mode,       COMPLIANCE, COMPLIANCE",
         "PUT_OBJECT_LEGAL_HOLD,   s3:object-lock-legal-hold,   x-amz-object-lock-legal-hold, OFF,        OFF",
         "CREATE_MULTIPART_UPLOAD, s3:x-amz-copy-source,        x-amz-copy-source,            photos/cat, photos/cat",
@@ -198,6 +199,19 @@ final class IgnoredPartsTest {
         denyUnless("s3:x-amz-acl", "private");
         assertThat(requests.send(operation).code()).isEqualTo("AccessDenied");
         assertThat(requests.send(operation, "x-amz-acl", "private").code()).isEmpty();
+    }
+
+    @Test
+    void encodedHeaderDoesNotEvadeADenial() {
+        String policy = """
+                {"Statement": {"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject",
+                  "Resource": "arn:aws:s3:::photos/*",
+                  "Condition": {"StringEquals": {"s3:RequestObjectTag/class": "public"}}}}""";
+        assertThat(gateway.send("PUT", "/photos?policy", policy).code()).isEmpty();
+        String classIsPublic = "=?UTF-8?B?Y2xhc3M9cHVibGlj?=";
+        Reply reply = requests.send(
+                S3Operation.PUT_OBJECT, "x-amz-tagging", classIsPublic, "x-amz-anvil-encoded-headers", "x-amz-tagging");
+        assertThat(reply.code()).isEqualTo("AccessDenied");
     }
 
     @Test

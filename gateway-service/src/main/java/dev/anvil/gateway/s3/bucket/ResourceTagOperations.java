@@ -86,12 +86,18 @@ final class ResourceTagOperations implements S3OperationProvider {
     }
 
     private static ConditionContext conditionKeys(List<String> keys, List<Tag> added) {
-        return key -> key.equalsIgnoreCase("aws:TagKeys")
-                ? keys
-                : added.stream()
-                        .filter(tag -> key.equalsIgnoreCase(REQUEST_TAG + tag.key()) && key.endsWith(tag.key()))
-                        .map(Tag::value)
-                        .toList();
+        return key -> key.equalsIgnoreCase("aws:TagKeys") ? keys : requestedValues(key, added);
+    }
+
+    /** Condition keys are not case-sensitive, but tags are. If a tag has exactly this key, only its value counts. */
+    private static List<String> requestedValues(String conditionKey, List<Tag> added) {
+        List<Tag> matching = added.stream()
+                .filter(tag -> conditionKey.equalsIgnoreCase(REQUEST_TAG + tag.key()))
+                .toList();
+        List<Tag> exact = matching.stream()
+                .filter(tag -> conditionKey.endsWith(tag.key()))
+                .toList();
+        return (exact.isEmpty() ? matching : exact).stream().map(Tag::value).toList();
     }
 
     /** The account in the request is the expected owner of the bucket. */

@@ -126,6 +126,7 @@ final class ResourceTagOperationsTest {
         String both = "<TagResourceRequest><Tags><Tag><Key>ENV</Key><Value>prod</Value></Tag>"
                 + "<Tag><Key>env</Key><Value>dev</Value></Tag></Tags></TagResourceRequest>";
         assertThat(gateway.send("POST", PATH, both, HEADER, ACCOUNT).code()).isEqualTo("AccessDenied");
+        assertThat(tag("Env", "dev").code()).isEqualTo("AccessDenied");
         assertThat(tag("env", "prod").status()).isEqualTo(204);
     }
 
