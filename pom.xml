@@ -37,6 +37,7 @@
 
   <modules>
     <module>shared-proto</module>
+    <module>tests/kit</module>
     <module>libs/object-model</module>
     <module>libs/native-code</module>
     <module>libs/erasure-coding</module>
@@ -119,6 +120,8 @@
     <!-- The default is the order of the file system, with which a failure may not repeat on another machine. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
+    <!-- The tests that Maven runs. `anvil test` sets one level: see CONTRIBUTING.md. -->
+    <anvil.levels>quick,ci</anvil.levels>
     <!-- Test JVMs run for seconds, which is too short for the C2 compiler to pay off. -->
     <anvil.test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</anvil.test.jvm>
   </properties>
@@ -483,6 +486,9 @@
           <configuration>
             <argLine>${anvil.jvm.arguments} ${anvil.test.jvm} -Xmx1g -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <anvil.levels>${anvil.levels}</anvil.levels>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -492,6 +498,9 @@
             <argLine>${anvil.jvm.arguments} ${anvil.test.jvm} -Xmx1g -XX:+EnableDynamicAgentLoading</argLine>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <anvil.levels>${anvil.levels}</anvil.levels>
+            </systemPropertyVariables>
             <!-- Saves time: only the tests of the console set this option. -->
             <environmentVariables>
               <CONSOLE_BIND_ADDR>off</CONSOLE_BIND_ADDR>
@@ -577,6 +586,23 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Not among the dependencies above, which the kit itself inherits. -->
+      <id>module-with-tests</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.anvil</groupId>
+          <artifactId>test-kit</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <!-- The formatter parses sources with the JDK that runs Maven. Before Java 22, it does not support "_". -->
       <id>no-format-check</id>

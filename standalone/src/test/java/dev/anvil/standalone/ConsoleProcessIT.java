@@ -3,6 +3,8 @@ package dev.anvil.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.cli.AnvilCli;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,14 +21,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("processes")
+@RunsIn(Level.CI)
 class ConsoleProcessIT {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final Pattern LINK = Pattern.compile("(http://[^/]+)(/sign-in/link)\\?(key=\\S+)");

@@ -7,6 +7,8 @@ import com.google.gson.JsonObject;
 import dev.anvil.cli.AnvilCli;
 import dev.anvil.client.Json;
 import dev.anvil.runtime.setting.PostgresUrl;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -22,7 +24,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,7 +38,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 /** The commands for the history of buckets, with an S3 client that makes the mistakes and checks the results. */
 @Timeout(300)
 @ExtendWith(SharedUp.class)
-@Tag("processes")
+@RunsIn(Level.CI)
 class HistoryCommandsIT {
     private static final Pattern UNDO = Pattern.compile("to undo this: \\S+ (.*)");
     private static final Pattern EXPORT = Pattern.compile("export (\\w+)='?([^'\\n]*)");

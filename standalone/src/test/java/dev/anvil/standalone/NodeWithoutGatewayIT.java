@@ -2,6 +2,8 @@ package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -11,12 +13,11 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Health and metrics of a node are on the same port for all combinations of roles. */
-@Tag("processes")
+@RunsIn(Level.CI)
 class NodeWithoutGatewayIT {
     private static final String[] DRIVES_AND_MEMBER = {"--roles", "storage,membership", "--drives", "2"};
 

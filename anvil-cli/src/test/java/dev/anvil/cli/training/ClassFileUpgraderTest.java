@@ -2,6 +2,8 @@ package dev.anvil.cli.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
@@ -9,12 +11,11 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ClassFileUpgraderTest {
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void allClassesHaveTheNewVersionAndPassTheVerifier(@TempDir Path folder) throws Exception {
         Path jar = folder.resolve("picocli.jar");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.catalogue.queue.Task;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -23,7 +25,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -153,7 +154,7 @@ class WorkerTest {
         return meters.get("anvil.tasks.running").gauge().value();
     }
 
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void extendsTheLeaseOfARunningTask() {
         worker = worker(1, Duration.ofSeconds(3), Duration.ofSeconds(5));

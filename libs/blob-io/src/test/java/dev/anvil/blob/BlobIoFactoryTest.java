@@ -11,6 +11,8 @@ import dev.anvil.model.ByteRange;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardPlacement;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,7 +184,7 @@ final class BlobIoFactoryTest extends OnFakeDrives {
         assertThat(damages).isEmpty();
     }
 
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void readFailsAfterTheTimeoutIfTooManyDrivesAreUnresponsive() throws IOException {
         List<DriveId> two = drives.add(2);
@@ -384,7 +385,7 @@ final class BlobIoFactoryTest extends OnFakeDrives {
         assertThat(read(blob, ByteRange.whole(body.length))).isEqualTo(body);
     }
 
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void failedWriteLeavesNoShards() {
         for (Trouble trouble : List.of(Trouble.DEAD, Trouble.FULL, Trouble.FAILS_AFTER_FIRST_UNIT, Trouble.SILENT)) {

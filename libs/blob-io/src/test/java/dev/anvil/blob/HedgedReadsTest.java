@@ -11,6 +11,8 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,7 +29,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +47,7 @@ final class HedgedReadsTest {
     private final BlobIoFactory io = on(drives, BlobIoSettings.DEFAULT);
     private final byte[] body = new byte[1 << 18];
 
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void slowDriveAtMostDoublesThe99thPercentile() throws IOException {
         new Random(1).nextBytes(body);
@@ -73,7 +74,7 @@ final class HedgedReadsTest {
     }
 
     /** The higher value exceeds the maximum delay before a hedged request. */
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @ParameterizedTest
     @ValueSource(ints = {80, 700})
     void slowDrivesGetHardlyMoreRequestsThanUsual(int millis) throws Exception {
@@ -92,7 +93,7 @@ final class HedgedReadsTest {
     }
 
     /** The budget for hedged requests was used while all drives were slow. */
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void hangingDriveDoesNotBlockConcurrentReaders() throws Exception {
         BlobLayout blob = write(body.length);
@@ -111,7 +112,7 @@ final class HedgedReadsTest {
      * One of four drives hangs, and another one fails later. The replacement for the failed one has not answered when
      * the read of the first one times out.
      */
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void replacementShardHasItsFullTimeout() throws IOException {
         new Random(1).nextBytes(body);

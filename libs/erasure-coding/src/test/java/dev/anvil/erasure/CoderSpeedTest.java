@@ -3,13 +3,14 @@ package dev.anvil.erasure;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.results.Result;
@@ -23,7 +24,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
  * meaningful. Disabled by default, because it takes minutes and needs an idle machine: {@code -Danvil.benchmark=true}.
  * Requires a C compiler and the header of ISA-L.
  */
-@EnabledIfSystemProperty(named = "anvil.benchmark", matches = "true")
+@RunsIn(Level.BY_HAND)
 class CoderSpeedTest {
     private static final int DECISIVE_LENGTH = 256 << 10;
     /** The offset of an array's content in a cache line. */

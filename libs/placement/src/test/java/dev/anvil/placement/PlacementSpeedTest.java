@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Measures the CPU time in which a put chooses its drives. */
-@EnabledIfSystemProperty(named = "anvil.benchmark", matches = "true")
+@RunsIn(Level.BY_HAND)
 class PlacementSpeedTest {
     private static final int DRIVES_PER_NODE = 12;
     private static final int DRIVES_PER_ROUND = 1_200_000;

@@ -7,6 +7,8 @@ import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.RedundancyScheme;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +22,6 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class PlacementTest {
@@ -64,7 +65,7 @@ final class PlacementTest {
         assertThat(candidates).containsExactly(drives.getFirst().id());
     }
 
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void balancesAHundredDrivesWithinFivePercent() {
         PlacementView view = new PlacementView(cluster(1, 100, 1));
@@ -73,7 +74,7 @@ final class PlacementTest {
         assertThat(held.values()).allSatisfy(count -> assertThat(count / mean).isBetween(0.95, 1.05));
     }
 
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void balancesZonesOfNodesOfDrives() {
         PlacementView view = new PlacementView(cluster(3, 4, 8));

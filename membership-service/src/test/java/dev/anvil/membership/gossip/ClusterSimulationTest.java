@@ -3,11 +3,12 @@ package dev.anvil.membership.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.membership.gossip.SimulatedCluster.Machine;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +55,7 @@ class ClusterSimulationTest {
         }
     }
 
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void twoHundredMembersAgree() {
         SimulatedCluster cluster = new SimulatedCluster(200, 0.05, seed);

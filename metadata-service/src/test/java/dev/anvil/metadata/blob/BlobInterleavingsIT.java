@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.BlobSimulation.DisabledRule;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * multipart uploads, reclaims, repairs, sweeps, unreachable drives, and a crash or pause between any two steps.
  * {@code -Danvil.interleavings=N} sets the number of runs, {@code -Danvil.seed=N} repeats one.
  */
+@RunsIn({Level.CI, Level.MODELS})
 class BlobInterleavingsIT {
     private static final int RUNS = Integer.getInteger("anvil.interleavings", 60);
     private static final int RUNS_UNTIL_NOTICED = 400;

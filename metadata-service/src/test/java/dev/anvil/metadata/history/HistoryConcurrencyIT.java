@@ -10,6 +10,8 @@ import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,6 +39,7 @@ import org.springframework.dao.DataAccessException;
  * {@code -Danvil.history.rounds=N} sets the number of snapshots and changes in each test.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@RunsIn({Level.CI, Level.MODELS})
 class HistoryConcurrencyIT {
     private static final int ROUNDS = Integer.getInteger("anvil.history.rounds", 5);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -10,6 +10,8 @@ import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.Test;
  * Restores and merges advance in small steps between the other operations. {@code -Danvil.history.runs=N} sets the
  * number of runs, {@code -Danvil.seed=N} repeats one.
  */
+@RunsIn({Level.CI, Level.MODELS})
 class HistoryModelIT {
     private static final List<String> KEYS = List.of("a", "a/1", "a/2", "a/b/3", "b", "b/1", "c");
     private static final int STEPS = 150;

@@ -11,6 +11,8 @@ import dev.anvil.metadata.database.ServedDatabase;
 import dev.anvil.metadata.rpc.Eventually;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.PointInTime;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +28,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +38,7 @@ import org.springframework.dao.DataAccessException;
  * is applied in sets, and the merge, whose target has versioning, row by row.
  */
 @Timeout(300)
-@Tag("processes")
+@RunsIn(Level.CI)
 class HistoryRecoveryIT {
     /** One page of a listing, and so one statement, has all of them. */
     private static final int KEYS = 600;

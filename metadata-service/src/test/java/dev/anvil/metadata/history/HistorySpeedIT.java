@@ -10,6 +10,8 @@ import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -27,14 +29,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Measures snapshots, branches, a restore and a merge in a large bucket, and how long a writer waits meanwhile. Needs
  * {@code -Danvil.benchmark=true}. {@code anvil.history.objects} and {@code anvil.history.changed} set the sizes, which
  * are multiples of 1,000. The objects that do not change share their blobs, so that the bucket is filled sooner.
  */
-@EnabledIfSystemProperty(named = "anvil.benchmark", matches = "true")
+@RunsIn(Level.BY_HAND)
 class HistorySpeedIT {
     private static final int OBJECTS = Integer.getInteger("anvil.history.objects", 1_000_000);
     private static final int CHANGED = Integer.getInteger("anvil.history.changed", 100_000);

@@ -2,6 +2,8 @@ package dev.anvil.metadata.linearizability;
 
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -14,6 +16,7 @@ import org.springframework.dao.DataAccessException;
  * Many clients work on a few keys in buckets with all versioning states, while connections of PostgreSQL are
  * terminated. The history of every key must be linearizable. {@code -Danvil.linearizability.steps} sets the length.
  */
+@RunsIn({Level.CI, Level.MODELS})
 class LinearizabilityIT {
     private static final int STEPS = Integer.getInteger("anvil.linearizability.steps", 60);
 

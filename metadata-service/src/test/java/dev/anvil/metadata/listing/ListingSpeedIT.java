@@ -5,15 +5,16 @@ import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Measures the time for a page of 1,000 keys at different positions. Disabled by default: {@code -Danvil.benchmark=true
  * -Danvil.listing.keys=10000000}.
  */
-@EnabledIfSystemProperty(named = "anvil.benchmark", matches = "true")
+@RunsIn(Level.BY_HAND)
 class ListingSpeedIT {
     private static final int KEYS = Integer.getInteger("anvil.listing.keys", 1_000_000);
     private static final int FOLDERS = Integer.getInteger("anvil.listing.folders", KEYS / 2);

@@ -15,6 +15,8 @@ import dev.anvil.metadata.listing.ObjectLister;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -34,7 +36,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * Compares the CPU time that PostgreSQL needs for the commonest requests with that of the schema from before the
  * history, which is in another checkout: {@code -Danvil.benchmark=true -Danvil.previous=FOLDER}. Needs Linux.
  */
-@EnabledIfSystemProperty(named = "anvil.benchmark", matches = "true")
+@RunsIn(Level.BY_HAND)
 @EnabledIfSystemProperty(named = "anvil.previous", matches = ".+")
 class StatementSpeedIT {
     private static final int ROUNDS = 41;

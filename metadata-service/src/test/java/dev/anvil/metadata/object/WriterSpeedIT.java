@@ -3,6 +3,8 @@ package dev.anvil.metadata.object;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,12 +13,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Compares commits of 64 writers to one bucket and to 64 buckets. Disabled by default: {@code -Danvil.benchmark=true}.
  */
-@EnabledIfSystemProperty(named = "anvil.benchmark", matches = "true")
+@RunsIn(Level.BY_HAND)
 class WriterSpeedIT {
     private static final int WRITERS = 64;
     private static final int EACH = Integer.getInteger("anvil.writers.commits", 300);

@@ -7,6 +7,8 @@ import dev.anvil.metadata.database.KillablePostgres;
 import dev.anvil.metadata.linearizability.HistoryRun;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.DescribeCatalogueRequest;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,14 +18,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * During the operations of many clients the metadata service, then PostgreSQL, then both are killed. The history of
  * every key must be linearizable. {@code -Danvil.linearizability.steps} sets the length.
  */
-@EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
+@RunsIn({Level.CI, Level.KILLS})
 class KilledProcessesIT {
     private static final int STEPS = Integer.getInteger("anvil.linearizability.steps", 150);
 

@@ -2,6 +2,8 @@ package dev.anvil.standalone.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +14,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +21,7 @@ class PostgresBinariesTest {
     @TempDir
     private Path cache;
 
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void concurrentFirstStartsShareTheUnpackedFolder() throws Exception {
         CyclicBarrier start = new CyclicBarrier(2);

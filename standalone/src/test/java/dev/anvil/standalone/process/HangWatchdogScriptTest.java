@@ -3,6 +3,8 @@ package dev.anvil.standalone.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -18,14 +20,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the script with another process instead of the instance. This test answers for it. */
 @Timeout(180)
-@Tag("processes")
+@RunsIn(Level.CI)
 class HangWatchdogScriptTest {
     private static final String HEALTHY = "HTTP/1.1 200 \r\n\r\n";
     private static final String NOT_READY = "HTTP/1.1 503 \r\n\r\n";

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.Shards.Shard;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -19,13 +21,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Writes, seals, deletes, compacts and loses power, thousands of times. Afterwards an acknowledged shard is complete, a
  * deleted one does not exist, and any other shard is either complete or does not exist.
  */
+@RunsIn({Level.CI, Level.MODELS})
 class CrashSimulationTest {
     private static final int RUNS = Integer.getInteger("anvil.simulation.runs", 200);
     private static final int ROUNDS_PER_RUN = 12;
@@ -42,7 +44,6 @@ class CrashSimulationTest {
             Long.MAX_VALUE / 2_000_000_000L,
             Duration.ofSeconds(1));
 
-    @Tag("slow")
     @Test
     void acknowledgedOperationsSurviveCrashes() throws Exception {
         simulate(RUNS, 0);

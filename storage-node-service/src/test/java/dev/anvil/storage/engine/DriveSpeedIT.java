@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.DriveFile;
-import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.disk.ZeroFiller;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -29,14 +31,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares the engine with direct writes to the same disk. Disabled by default: {@code -Danvil.benchmark=true}.
  * {@code -Djava.io.tmpdir} sets the folder.
  */
-@EnabledIfSystemProperty(named = "anvil.benchmark", matches = "true")
+@RunsIn(Level.BY_HAND)
 class DriveSpeedIT {
     private static final int WRITERS = 16;
     private static final int SMALL = 16 << 10;

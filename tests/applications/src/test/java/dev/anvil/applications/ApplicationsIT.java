@@ -3,6 +3,8 @@ package dev.anvil.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,14 +19,13 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The programs run one after the other, so that each line of the instance's log belongs to one of them. */
-@EnabledIfSystemProperty(named = "anvil.applications", matches = ".+")
+@RunsIn({Level.CI, Level.APPLICATIONS})
 class ApplicationsIT {
     private static final Duration TIME_LIMIT = Duration.ofMinutes(15);
     private static final int SHOWN_CHARACTERS = 6000;

@@ -6,7 +6,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static dev.anvil.architecture.AnvilClasses.in;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import org.junit.jupiter.api.Tag;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,7 +90,7 @@ class LayersTest {
                 .check(AnvilClasses.ALL);
     }
 
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void protobufTypesStayInTheirPackages() {
         noClasses()

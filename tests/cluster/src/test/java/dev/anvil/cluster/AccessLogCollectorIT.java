@@ -2,6 +2,8 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +15,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** The requests for a bucket are recorded as objects in another bucket. */
+@RunsIn(Level.CI)
 class AccessLogCollectorIT {
     private static final String BUCKET = "photos";
     private static final String LOGS = "logs";

@@ -3,6 +3,8 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.cluster.peer.OperatorChanges;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -42,6 +44,7 @@ import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /** Runs the common checks on a suite that was started with {@code anvil up}. */
+@RunsIn(Level.CI)
 class AllInOneIT extends EndToEndChecks {
     private static final Duration LONGEST_EXPIRY = Duration.ofSeconds(60);
 

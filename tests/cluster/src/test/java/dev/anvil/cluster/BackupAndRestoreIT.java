@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,7 +18,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -27,7 +28,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  * Follows docs/operations/backup.md: backs up both databases, and restores them on a new machine that has only the
  * drives and the secrets. Disabled by default: {@code -Danvil.recovery=true}.
  */
-@EnabledIfSystemProperty(named = "anvil.recovery", matches = "true")
+@RunsIn(Level.DATABASES)
 class BackupAndRestoreIT {
     private static final List<String> DATABASES = List.of("anvil_global", "anvil_regional");
     private static final String BUCKET = "kept";

@@ -3,6 +3,8 @@ package dev.anvil.cluster;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +30,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
@@ -38,7 +39,7 @@ import org.postgresql.PGConnection;
  * which {@code ss} prints. The cost of the idle cluster is subtracted.
  */
 @Timeout(1800)
-@EnabledIfSystemProperty(named = "anvil.benchmark", matches = "true")
+@RunsIn(Level.BY_HAND)
 class ClusterCostSpeedIT {
     private static final int NODES = 3;
     private static final Duration EACH = Duration.ofSeconds(Integer.getInteger("anvil.cost.seconds", 8));

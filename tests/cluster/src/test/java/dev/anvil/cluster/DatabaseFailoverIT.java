@@ -3,11 +3,12 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -15,7 +16,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * PostgreSQL's primary is killed while clients write, and its standby is promoted. The services must connect to it by
  * themselves, and no acknowledged write may be lost. Disabled by default: {@code -Danvil.recovery=true}.
  */
-@EnabledIfSystemProperty(named = "anvil.recovery", matches = "true")
+@RunsIn(Level.DATABASES)
 class DatabaseFailoverIT {
     private static final Duration UNTIL_WRITES_GO_ON = Duration.ofSeconds(15);
 

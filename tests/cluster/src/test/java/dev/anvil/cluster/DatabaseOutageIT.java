@@ -2,6 +2,8 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** While clients write, PostgreSQL stops answering, and then one of its processes is killed. */
+@RunsIn(Level.CI)
 class DatabaseOutageIT {
     private static final int WRITERS = 4;
     private static final Duration OUTAGE = Duration.ofSeconds(9);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.cluster.peer.DriveStates;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +17,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
@@ -25,7 +26,7 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
  * no writer, stream, thread, memory or shard may remain. {@code -Danvil.disconnects=10000} sets the number.
  */
 @Timeout(600)
-@EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
+@RunsIn(Level.DRIVES)
 class DisconnectsIT {
     private static final int UPLOADS = Integer.getInteger("anvil.disconnects", 1_000);
     private static final int WARM_UP = 100;

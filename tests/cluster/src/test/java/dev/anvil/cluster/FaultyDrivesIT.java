@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.TaskCounts;
 import dev.anvil.cluster.peer.DriveStates;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -44,7 +46,7 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 @Timeout(1_200)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // set at every start and restart of the suite
-@EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
+@RunsIn(Level.DRIVES)
 class FaultyDrivesIT {
     private static final boolean WHOLE = Boolean.getBoolean("anvil.faulty-drives");
     private static final int DRIVES = 6;

@@ -2,6 +2,8 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +16,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** The global database does not answer for longer than gateways may use their cached values, and then returns. */
+@RunsIn(Level.CI)
 class GlobalDatabaseOutageIT {
     /**
      * The limit for cached values, 15 minutes by default. It is longer than a look-up takes that was running when the

@@ -3,6 +3,8 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.client.NodeInfo;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,14 +21,13 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Follows docs/operations/scaling.md: starts one node, adds a second one, and removes a node. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
+@RunsIn(Level.REBALANCING)
 class GrowingClusterIT {
     private static final byte[] OBJECT = RandomBytes.of(4, 2 << 20);
 

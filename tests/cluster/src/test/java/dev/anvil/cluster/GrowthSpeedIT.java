@@ -3,6 +3,8 @@ package dev.anvil.cluster;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -24,7 +26,6 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -37,7 +38,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * none of them. Each one is in another partition of the catalogue, and therefore has a table and an index of its own.
  */
 @Timeout(3600)
-@EnabledIfSystemProperty(named = "anvil.benchmark", matches = "true")
+@RunsIn(Level.BY_HAND)
 class GrowthSpeedIT {
     /** Ascending multiples of {@link #ORIGINALS}. */
     private static final String SIZES = System.getProperty("anvil.growth.objects", "10000,1000000,10000000");

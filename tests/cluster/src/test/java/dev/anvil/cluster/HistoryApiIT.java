@@ -7,6 +7,8 @@ import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.CreateSnapshotRequest;
 import dev.anvil.api.v1.GetAccessTokenRequest;
 import dev.anvil.api.v1.HistoryServiceGrpc;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
@@ -48,6 +50,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The history of buckets as SDKs use it: names with a point in time, the HTTP API, branches and archives. */
 @Timeout(300)
+@RunsIn(Level.CI)
 class HistoryApiIT {
     @TempDir
     static Path folder;

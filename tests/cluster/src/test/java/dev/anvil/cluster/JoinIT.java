@@ -2,6 +2,8 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.URI;
@@ -18,14 +20,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The three commands at the beginning of docs/operations/scaling.md, on two machines with firewalls. Requires root for
  * the network namespaces.
  */
-@EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
+@RunsIn(Level.NODES)
 class JoinIT {
     private static final List<String> PORTS = List.of("tcp 9000", "tcp 50051", "udp 7443");
     private static final Pattern COMMAND = Pattern.compile("anvil join (anvil-[\\w-]+)");

@@ -7,6 +7,8 @@ import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.CatalogueVerificationResult;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.TaskCounts;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -24,7 +26,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,7 +35,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * Two processes of every stateless service, and gateways behind nginx. Processes are killed or stopped one by one and
  * restarted, while clients with the SDK's standard retries continue. No client may see a failure.
  */
-@EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
+@RunsIn(Level.KILLS)
 class KilledServicesIT {
     private static final int CLIENTS = 4;
     private static final Duration TAKEN_OVER = Duration.ofSeconds(20);

@@ -2,13 +2,14 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -17,7 +18,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * An object that is much larger than the heap is uploaded and downloaded in one request each. Takes minutes and is
  * disabled by default: {@code -Danvil.large-object-bytes=5368709120} for 5 GiB.
  */
-@EnabledIfSystemProperty(named = LargeObjectIT.SIZE, matches = "\\d+")
+@RunsIn(Level.DRIVES)
 class LargeObjectIT {
     static final String SIZE = "anvil.large-object-bytes";
 

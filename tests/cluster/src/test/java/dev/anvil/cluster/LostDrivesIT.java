@@ -3,6 +3,8 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,6 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -29,7 +30,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * Every pair needs a start of the suite, so a run tests one random pair of the fifteen; {@code -Danvil.lost-pairs=15}
  * tests all. {@link FaultyDrivesIT} removes pairs while the suite is running.
  */
-@EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
+@RunsIn(Level.DRIVES)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LostDrivesIT {
     private static final int DRIVES = 6;

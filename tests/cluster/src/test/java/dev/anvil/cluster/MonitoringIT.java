@@ -3,6 +3,8 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -20,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -29,7 +30,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * Runs Prometheus with the files of {@code deploy/monitoring} against a suite under load. Every panel of every
  * dashboard must have data. Disabled by default: {@code -Danvil.monitoring=true}.
  */
-@EnabledIfSystemProperty(named = "anvil.monitoring", matches = "true")
+@RunsIn(Level.PROXIES)
 class MonitoringIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Map<String, String> QUICK =

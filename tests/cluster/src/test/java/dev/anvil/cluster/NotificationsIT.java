@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,6 +26,7 @@ import software.amazon.awssdk.services.s3.model.FilterRuleName;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A webhook that is added during operation receives the events of a bucket, also if it refuses them at first. */
+@RunsIn(Level.CI)
 class NotificationsIT {
     private static final String BUCKET = "orders";
     private static final String ARN = "arn:minio:sqs::shop:webhook";

@@ -2,6 +2,8 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +20,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -29,7 +30,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * Takes minutes, requires root for the network namespaces, and is disabled by default:
  * {@code -Danvil.cluster.partition=true}.
  */
-@EnabledIfSystemProperty(named = "anvil.cluster.partition", matches = "true")
+@RunsIn(Level.NODES)
 class PartitionIT {
     private static final Duration CONVERGED = Duration.ofSeconds(15);
     private static final Duration SOON = Duration.ofSeconds(20);

@@ -2,6 +2,8 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +26,7 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
  * Opens the data folders that released versions have written. The script {@code create} beside them adds that of a new
  * release.
  */
+@RunsIn(Level.CI)
 class PreviousVersionsIT {
     private static final Path FOLDERS = Path.of("src/test/resources/data-folders");
     private static final String BUCKET = "kept";

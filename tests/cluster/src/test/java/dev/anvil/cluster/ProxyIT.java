@@ -12,6 +12,8 @@ import dev.anvil.api.v1.ObjectMetadata;
 import dev.anvil.api.v1.ObjectServiceGrpc;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.api.v1.PutObjectResponse;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.GrpcSslContexts;
@@ -51,7 +53,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /** Runs the installed proxies with the files of {@code deploy/proxy} in front of two gateways. */
-@EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
+@RunsIn(Level.PROXIES)
 class ProxyIT {
     /** {@code -Danvil.proxy.upload-megabytes=2048} tests the 2 GB that the files support. */
     private static final long UPLOAD_BYTES = Long.getLong("anvil.proxy.upload-megabytes", 200) << 20;

@@ -7,6 +7,8 @@ import dev.anvil.cluster.Attempt.Target;
 import dev.anvil.cluster.History.State;
 import dev.anvil.gateway.s3.ResourceLevel;
 import dev.anvil.gateway.s3.S3Operation;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -23,7 +25,6 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -32,7 +33,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * disk is full. Then the state of each site must be possible after the acknowledged changes. Each test has one
  * round with all its faults; with {@code -Danvil.campaign.seconds} it begins further ones for this time.
  */
-@EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
+@RunsIn(Level.SITES)
 class RandomChangesIT {
     private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("anvil.campaign.seconds", 0));
     private static final Duration PATIENCE = Duration.ofSeconds(100);

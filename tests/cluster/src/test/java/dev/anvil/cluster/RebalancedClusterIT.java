@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.Rebalancing;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -28,7 +30,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -36,7 +37,7 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /** Follows "Existing objects" in docs/operations/scaling.md. */
 @Timeout(900)
-@EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
+@RunsIn(Level.REBALANCING)
 class RebalancedClusterIT {
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final int DRIVE_MEGABYTES = 200;

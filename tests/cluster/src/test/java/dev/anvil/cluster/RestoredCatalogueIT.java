@@ -3,6 +3,8 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.cluster.peer.DriveStates;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +16,6 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -23,7 +24,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * the suite three times and is disabled by default: {@code -Danvil.restore=true}.
  */
 @Timeout(600)
-@EnabledIfSystemProperty(named = "anvil.restore", matches = "true")
+@RunsIn(Level.DATABASES)
 class RestoredCatalogueIT {
     private static final Duration NOTICED = Duration.ofSeconds(10);
     private static final Duration RECLAIMED = Duration.ofSeconds(30);

@@ -3,6 +3,8 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.client.NodeInfo;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +36,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * disabled by default: {@code -Danvil.cluster.nodes=6}. {@code -Danvil.cluster.long=true} adds longer tests, including
  * a restart of the whole cluster. {@code -Danvil.patience} multiplies the time limits.
  */
-@EnabledIfSystemProperty(named = "anvil.cluster.nodes", matches = "6")
+@RunsIn(Level.NODES)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SixNodesIT {
     private static final int NODES = 6;

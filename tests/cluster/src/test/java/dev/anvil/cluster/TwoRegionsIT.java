@@ -3,6 +3,8 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +19,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -27,7 +28,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 /**
  * Two regions on one machine, as described in docs/operations/regions.md: one global database and two regional ones.
  */
-@EnabledIfSystemProperty(named = "anvil.campaigns", matches = "true")
+@RunsIn(Level.SITES)
 class TwoRegionsIT {
     private static final String FIRST = "eu-west-1";
     private static final String SECOND = "us-west-2";

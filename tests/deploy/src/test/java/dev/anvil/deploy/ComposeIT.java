@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,7 +22,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * socket, such as that of podman. Containers must be able to resolve each other's names; podman needs netavark and
  * aardvark-dns for this.
  */
-@EnabledIfSystemProperty(named = "anvil.compose", matches = "true")
+@RunsIn(Level.IMAGES)
 class ComposeIT {
     private static final Duration ONE_MACHINE = Duration.ofMinutes(3);
     /** The time for twenty containers that start at the same time. */

@@ -2,6 +2,8 @@ package dev.anvil.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,14 +12,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Builds the images from {@code target/release} and runs them, with a read-only file system and without privileges.
  * Requires podman, buildah and a base image, and is disabled by default:
  * {@code -Danvil.images=true}. BASE, BUILD_OPTIONS and PODMAN_OPTIONS can be set in the environment.
  */
-@EnabledIfSystemProperty(named = "anvil.images", matches = "true")
+@RunsIn(Level.IMAGES)
 class ImagesIT {
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
     private static final String IMAGE = "localhost/anvil:it";

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.ReleaseHistory;
 import com.marcnuri.helm.UpgradeCommand;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -19,7 +21,6 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * object. No pods are started. Disabled by default: {@code -Danvil.kubernetes=PATH} names a kube-apiserver; etcd must
  * be on the PATH.
  */
-@EnabledIfSystemProperty(named = "anvil.kubernetes", matches = ".+")
+@RunsIn(Level.IMAGES)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubernetesIT {
     private static final String NAMESPACE = "s3";

@@ -3,13 +3,14 @@ package dev.anvil.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.marcnuri.helm.Helm;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Installs each package of {@code target/release} on a Debian without Java, and starts it as a new user would. Requires
  * root, debootstrap and the result of {@code anvil package}, and is disabled by default: {@code -Danvil.packages=true}.
  */
-@EnabledIfSystemProperty(named = "anvil.packages", matches = "true")
+@RunsIn(Level.PACKAGES)
 class PackagesIT {
     private static final Path RELEASE = DeployFolder.root().resolveSibling("target/release");
     private static final Path SCRIPTS = Path.of("src/test/resources/packages").toAbsolutePath();

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.Release;
 import com.marcnuri.helm.UpgradeCommand;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.file.Path;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * test uses the namespace {@code anvil-it} exclusively. {@code -Danvil.cluster.complete=true} also tests network
  * policies and autoscaling, which needs a metrics server.
  */
-@EnabledIfSystemProperty(named = "anvil.kubeconfig", matches = ".+")
+@RunsIn(Level.BY_HAND)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PodsIT {
     private static final Path KUBECONFIG = Path.of(System.getProperty("anvil.kubeconfig", ""));

@@ -2,6 +2,8 @@ package dev.anvil.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Changes the inputs of the corpus with Jazzer, which prefers those that reach new code.
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * <p>{@code -Danvil.fuzz.seconds=3600} sets the duration, and {@code -Danvil.seed=N} repeats the decisions of a run.
  * New inputs are kept in {@code target/fuzz/corpus}, from which the next run continues.
  */
-@EnabledIfSystemProperty(named = "anvil.fuzz.seconds", matches = "[0-9]+")
+@RunsIn(Level.ATTACKS)
 class FuzzIT {
     private static final long SECONDS = Long.getLong("anvil.fuzz.seconds", 0);
     private static final long SEED = Long.getLong("anvil.seed", System.nanoTime() & 0x7fff_ffff);

@@ -2,6 +2,8 @@ package dev.anvil.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * <p>{@code -Danvil.hostile.seconds=3600} sets the duration, {@code -Danvil.hostile.scenario=NAME,NAME} selects
  * attacks, and {@code -Danvil.seed=N} repeats a run.
  */
+@RunsIn({Level.CI, Level.ATTACKS})
 class HostileClientsIT {
     private static final Set<String> ONLY =
             Set.of(System.getProperty("anvil.hostile.scenario", "").split(","));

@@ -2,8 +2,10 @@ package dev.anvil.console.preview.parquet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.console.preview.Preview;
 import dev.anvil.console.preview.Preview.Table;
+import dev.anvil.console.preview.Preview;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -96,7 +97,7 @@ class ParquetPreviewTest {
         assertThat(read(nested)).isNull();
     }
 
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void damagedFilesCauseNoFailure() throws IOException {
         assertThat(read("no Parquet at all".getBytes(java.nio.charset.StandardCharsets.UTF_8)))

@@ -14,12 +14,13 @@ import dev.anvil.libp2p.wire.pb.PruneMessage;
 import dev.anvil.libp2p.wire.pb.PublishedMessage;
 import dev.anvil.libp2p.wire.pb.Rpc;
 import dev.anvil.libp2p.wire.pb.SubscriptionMessage;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class GossipRouterTest {
@@ -258,7 +259,7 @@ final class GossipRouterTest {
         }
     }
 
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void floodOfValidMessagesIsLimitedInRateAndMemory() {
         GossipLimits small = new GossipLimits(

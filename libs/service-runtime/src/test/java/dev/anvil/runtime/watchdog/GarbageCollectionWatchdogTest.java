@@ -2,20 +2,21 @@ package dev.anvil.runtime.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fills the heap of another process until it does nothing but collect garbage. */
-@Tag("processes")
+@RunsIn(Level.CI)
 class GarbageCollectionWatchdogTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 

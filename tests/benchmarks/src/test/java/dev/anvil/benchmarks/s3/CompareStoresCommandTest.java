@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,7 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -90,7 +91,7 @@ class CompareStoresCommandTest {
                         "--duration=1s");
     }
 
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void printsRatesAndRatiosOfAllStores() throws IOException {
         assertThat(compare("", instance("ours"), instance("another"))).isZero();
@@ -104,7 +105,7 @@ class CompareStoresCommandTest {
         assertThat(folder).isDirectoryNotContaining("glob:**/anvil-bench-*");
     }
 
-    @Tag("slow")
+    @RunsIn(Level.CI)
     @Test
     void aStoreWithSlowPutsListsAsManyKeysAsOthers() throws IOException {
         // With 32 clients, at most 1,600 puts fit into the second.

@@ -33,6 +33,8 @@ import dev.anvil.console.bucket.BucketSettingDocument;
 import dev.anvil.metadata.v1.TaskType;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.runtime.setting.PostgresUrl;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -74,6 +76,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** The main journeys through the console, with a browser and a real store. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@RunsIn(Level.CI)
 class ConsoleIT {
     /** Slow machines need more than the default. */
     private static final double TIMEOUT_MILLIS = 30_000;

@@ -13,6 +13,8 @@ import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.AppCredentials;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -33,13 +35,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** People sign in at real identity providers, for the console and for {@code anvil login}. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@RunsIn(Level.CI)
 class IdentityProviderIT {
     private static final double TIMEOUT_MILLIS = 60_000;
     private static final String ACCOUNT = "444455556666";
@@ -94,7 +96,7 @@ class IdentityProviderIT {
 
     /** The property {@code anvil.keycloak} is the folder of an unpacked distribution. */
     @Test
-    @EnabledIfSystemProperty(named = "anvil.keycloak", matches = ".+")
+    @RunsIn(Level.PROXIES)
     void keycloak() throws Exception {
         int port = freePort();
         String issuer = "http://127.0.0.1:" + port + "/realms/acme";

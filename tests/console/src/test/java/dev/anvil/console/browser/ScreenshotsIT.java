@@ -6,6 +6,8 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.LoadState;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,14 +16,13 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Creates the images of the console in docs/images again, and images of all pages in target/screenshots: in both
  * themes, for desktops and phones.
  */
-@EnabledIfSystemProperty(named = "anvil.screenshots", matches = "true")
+@RunsIn(Level.BY_HAND)
 class ScreenshotsIT {
     private static final Path MODULE = Path.of(System.getProperty("basedir", "."));
     private static final Path ALL_PAGES = MODULE.resolve("target/screenshots");

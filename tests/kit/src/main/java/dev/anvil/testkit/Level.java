@@ -1,0 +1,72 @@
+package dev.anvil.testkit;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+
+/** The command that runs a test. Each part of {@code anvil test --long} is a level, and ends within 20 minutes. */
+public enum Level {
+    QUICK("unit tests, the catalogue against PostgreSQL, and an instance with an S3 client"),
+    CI("the other integration tests, attacks, the console, real programs, models, and each kind of fault"),
+
+    MODELS(
+            "long runs of the models and simulations",
+            "-Danvil.interleavings=2000",
+            "-Danvil.history.runs=30",
+            "-Danvil.history.rounds=20",
+            "-Danvil.linearizability.steps=2000",
+            "-Danvil.simulation.runs=2000"),
+    DRIVES("drives that are lost, faulty or full"),
+    DATABASES("databases that are full, fail over, or are restored"),
+    KILLS("processes that are killed under load"),
+    NODES("nodes that join, leave and are cut off"),
+    REBALANCING("objects that move to new drives and nodes"),
+    SITES("random changes, replication and regions"),
+    PROXIES("proxies, the shared cache, monitoring and single sign-on"),
+    UPGRADES("rolling restarts, and an upgrade from an earlier version"),
+    ATTACKS("the fuzzer, and long attacks", "-Danvil.fuzz.seconds=480", "-Danvil.hostile.seconds=300"),
+    APPLICATIONS("all real programs", "-Danvil.applications=all"),
+    PACKAGES("the packages of a release"),
+    IMAGES("the images, the compose files and the chart"),
+
+    BY_HAND("benchmarks and tools, which run only if they are named");
+
+    /** The system property with the names of the levels that run, separated by commas. Without it all tests run. */
+    public static final String PROPERTY = "anvil.levels";
+
+    private final String content;
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+    private final List<String> options;
+
+    Level(String content, String... options) {
+        this.content = content;
+        this.options = List.of(options);
+    }
+
+    public static List<Level> longParts() {
+        return Arrays.stream(values()).filter(Level::isLong).toList();
+    }
+
+    public static Level named(String name) {
+        return valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    public boolean isLong() {
+        return this != QUICK && this != CI && this != BY_HAND;
+    }
+
+    public String content() {
+        return content;
+    }
+
+    /** The system properties with which the tests of this level do more than by default. */
+    public List<String> options() {
+        return options;
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

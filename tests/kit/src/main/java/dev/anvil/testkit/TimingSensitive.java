@@ -1,0 +1,21 @@
+package dev.anvil.testkit;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Marks a test that can fail because the machine is slow or busy. Only such a test gets a second attempt, with the same
+ * seed, after all others have ended. Prefer to wait for a condition, or to count work instead of milliseconds.
+ */
+@Tag(TimingSensitive.TAG)
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.METHOD})
+public @interface TimingSensitive {
+    String TAG = "timing-sensitive";
+
+    /** Why the test cannot be independent of the speed of the machine. */
+    String value();
+}
