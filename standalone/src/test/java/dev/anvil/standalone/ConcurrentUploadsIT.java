@@ -10,6 +10,8 @@ import dev.anvil.api.v1.ObjectServiceGrpc;
 import dev.anvil.api.v1.ObjectServiceGrpc.ObjectServiceStub;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.api.v1.PutObjectResponse;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -34,6 +36,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 /** More uploads at once than a process with {@code -Xmx512m} has memory for, by S3 and by gRPC. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @ExtendWith(SharedUp.class)
+@RunsIn(Level.CI)
 class ConcurrentUploadsIT {
     private static final String BUCKET = "crowded";
     private static final int UPLOADS = 70;

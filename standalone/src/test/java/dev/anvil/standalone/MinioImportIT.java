@@ -3,6 +3,8 @@ package dev.anvil.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.minio.MinioAdminClient;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -44,7 +46,7 @@ import software.amazon.awssdk.services.s3.model.Tag;
 /** Moves from each MinIO on the PATH to Anvil. Skipped if there is none. */
 @ExtendWith(SharedUp.class)
 @Timeout(300)
-@org.junit.jupiter.api.Tag("processes")
+@RunsIn(Level.CI)
 class MinioImportIT {
     private static final int PART = 5 << 20;
 

@@ -3,6 +3,8 @@ package dev.anvil.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** URLs that boto3 presigns with its default settings, and with signature version 4. */
 @ExtendWith(SharedUp.class)
+@RunsIn(Level.CI)
 class PresignedUrlsIT {
     @Test
     @Timeout(value = 3, unit = TimeUnit.MINUTES)

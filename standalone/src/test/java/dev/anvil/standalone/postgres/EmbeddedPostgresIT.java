@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.runtime.setting.PostgresUrl;
 import dev.anvil.standalone.output.StartupProgress;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -20,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@RunsIn(Level.CI)
 class EmbeddedPostgresIT {
     private static final String PASSWORD = "0123456789abcdef0123456789abcdef";
 

@@ -15,11 +15,11 @@ class EntryPointsTest {
             .flatMap(scenario -> scenario.entryPoints().stream())
             .toList();
 
-    private final Set<String> entryPoints = EntryPoints.all();
+    private static final Set<String> ENTRY_POINTS = EntryPoints.all();
 
     @Test
     void allKindsOfEntryPointsAreFound() {
-        assertThat(entryPoints)
+        assertThat(ENTRY_POINTS)
                 .contains(
                         "s3 PostObject",
                         "http WebsiteRequestProcessor",
@@ -33,7 +33,7 @@ class EntryPointsTest {
 
     @Test
     void everyEntryPointIsAttacked() {
-        assertThat(entryPoints)
+        assertThat(ENTRY_POINTS)
                 .filteredOn(
                         entryPoint -> PATTERNS.stream().noneMatch(pattern -> EntryPoints.matches(pattern, entryPoint)))
                 .as("entry points without an attack: add them to the scenario in Scenario.java that attacks what they"
@@ -44,7 +44,7 @@ class EntryPointsTest {
     @Test
     void scenariosNameOnlyEntryPointsThatExist() {
         assertThat(PATTERNS)
-                .allSatisfy(pattern -> assertThat(entryPoints)
+                .allSatisfy(pattern -> assertThat(ENTRY_POINTS)
                         .as(pattern)
                         .anyMatch(entryPoint -> EntryPoints.matches(pattern, entryPoint)));
     }
