@@ -98,6 +98,7 @@
     <hash4j.version>0.31.0</hash4j.version>
     <helm-java.version>0.0.21</helm-java.version>
     <htmx.version>2.0.8</htmx.version>
+    <jacoco.version>0.8.14</jacoco.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmdns.version>3.6.5</jmdns.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -124,6 +125,7 @@
     <anvil.levels>quick,ci</anvil.levels>
     <!-- Test JVMs run for seconds, which is too short for the C2 compiler to pay off. -->
     <anvil.test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</anvil.test.jvm>
+    <anvil.test.agent/>
   </properties>
 
   <dependencyManagement>
@@ -484,10 +486,12 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <configuration>
-            <argLine>${anvil.jvm.arguments} ${anvil.test.jvm} -Xmx1g -XX:+EnableDynamicAgentLoading</argLine>
+            <argLine>${anvil.jvm.arguments} ${anvil.test.jvm} @{anvil.test.agent} -Xmx1g -XX:+EnableDynamicAgentLoading</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <anvil.levels>${anvil.levels}</anvil.levels>
+              <!-- A test that JUnit cannot run, such as a private method, fails the build. -->
+              <junit.platform.discovery.issue.severity.critical>WARNING</junit.platform.discovery.issue.severity.critical>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -495,11 +499,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <configuration>
-            <argLine>${anvil.jvm.arguments} ${anvil.test.jvm} -Xmx1g -XX:+EnableDynamicAgentLoading</argLine>
+            <argLine>${anvil.jvm.arguments} ${anvil.test.jvm} @{anvil.test.agent} -Xmx1g -XX:+EnableDynamicAgentLoading</argLine>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <anvil.levels>${anvil.levels}</anvil.levels>
+              <!-- A test that JUnit cannot run, such as a private method, fails the build. -->
+              <junit.platform.discovery.issue.severity.critical>WARNING</junit.platform.discovery.issue.severity.critical>
             </systemPropertyVariables>
             <!-- Saves time: only the tests of the console set this option. -->
             <environmentVariables>
@@ -678,6 +684,32 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- Records which code the tests execute. The module tests/architecture writes the report. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>anvil.test.agent</propertyName>
+                  <includes>
+                    <include>dev.anvil.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <profile>

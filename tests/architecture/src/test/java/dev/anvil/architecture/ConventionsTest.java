@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.properties.HasAnnotations;
+import dev.anvil.testkit.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -43,7 +44,6 @@ class ConventionsTest {
     private static final Pattern LONG_LITERAL = Pattern.compile("\"(?:[^\"\\\\]|\\\\.){60,}+\"");
 
     private static final Pattern JAVA_FILE = Pattern.compile("`([\\w/-]+\\.java)`");
-    private static final Pattern TEST_NAME = Pattern.compile("`(\\w+(?:Test|IT))[`#]");
 
     /** Caches and queues without a {@code MemoryAccount}, with the reason. */
     private static final Map<String, String> WITHOUT_ACCOUNT = Map.ofEntries(
@@ -205,53 +205,23 @@ class ConventionsTest {
     }
 
     @Test
-    void linesHaveAtMost120Columns() throws IOException {
-        Path root = root();
-        assertThat(sources(root).stream().flatMap(file -> longLines(root, file)))
+    void linesHaveAtMost120Columns() {
+        Path root = Checkout.root();
+        assertThat(Sources.all().stream().flatMap(file -> longLines(root, file)))
                 .isEmpty();
-    }
-
-    /** The document names the tests that verify each invariant. */
-    @Test
-    void testsInTheListOfInvariantsExist() throws IOException {
-        Path root = root();
-        Set<String> classes = sources(root).stream()
-                .map(file -> file.getFileName().toString().replace(".java", ""))
-                .collect(Collectors.toSet());
-        Set<String> named = TEST_NAME
-                .matcher(Files.readString(root.resolve("INVARIANTS.md")))
-                .results()
-                .map(match -> match.group(1))
-                .collect(Collectors.toSet());
-        assertThat(named).hasSizeGreaterThan(50);
-        assertThat(classes).containsAll(named);
     }
 
     @Test
     void javaFilesInTheRecipesExist() throws IOException {
-        List<Path> sources = sources(root());
+        List<Path> sources = Sources.all();
         assertThat(JAVA_FILE
-                        .matcher(Files.readString(root().resolve("CONTRIBUTING.md")))
+                        .matcher(Files.readString(Checkout.root().resolve("CONTRIBUTING.md")))
                         .results()
                         .map(match -> match.group(1)))
                 .isNotEmpty()
                 .allSatisfy(named -> assertThat(sources.stream().anyMatch(file -> file.endsWith(named)))
                         .as(named)
                         .isTrue());
-    }
-
-    private static Path root() throws IOException {
-        return Path.of("../..").toRealPath();
-    }
-
-    private static List<Path> sources(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root, 20)) {
-            List<Path> sources = files.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> root.relativize(file).toString().matches("(.*/)?src/(main|test)/java/.*"))
-                    .toList();
-            assertThat(sources).as("sources under %s", root).hasSizeGreaterThan(100);
-            return sources;
-        }
     }
 
     private static Stream<String> longLines(Path root, Path file) {

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.testkit.run;
+
+import org.jspecify.annotations.NullMarked;
