@@ -11,11 +11,6 @@
   <artifactId>libp2p</artifactId>
   <description>libp2p over QUIC: identity, TLS, streams, identify, ping, gossip, discovery</description>
 
-  <properties>
-    <!-- Tests with js-libp2p need node and npm: mvn -Pinterop verify -->
-    <libp2p.excluded.groups>interop</libp2p.excluded.groups>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -77,22 +72,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <excludedGroups>${libp2p.excluded.groups}</excludedGroups>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>interop</id>
-      <properties>
-        <libp2p.excluded.groups/>
-      </properties>
-    </profile>
-  </profiles>
 </project>

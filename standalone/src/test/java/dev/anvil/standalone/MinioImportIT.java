@@ -1,5 +1,7 @@
 package dev.anvil.standalone;
 
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.minio.MinioAdminClient;
@@ -43,7 +45,7 @@ import software.amazon.awssdk.services.s3.model.ReplicationRule;
 import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.s3.model.Tag;
 
-/** Moves from each MinIO on the PATH to Anvil. Skipped if there is none. */
+/** Moves from each MinIO on the PATH to Anvil. {@code .ci/install} installs two versions. */
 @ExtendWith(SharedUp.class)
 @Timeout(300)
 @RunsIn(Level.CI)
@@ -64,7 +66,7 @@ class MinioImportIT {
         return MinioProcess.installed();
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
+    @ParameterizedTest
     @MethodSource("installed")
     void everythingIsMovedAndChangesAreFollowed(Path program, Up up) throws Exception {
         try (MinioProcess minio = MinioProcess.start(program, folder);
@@ -115,7 +117,7 @@ class MinioImportIT {
         }
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
+    @ParameterizedTest
     @MethodSource("installed")
     void unusualObjectsAndChangesAreMoved(Path program, Up up) throws Exception {
         try (MinioProcess minio = MinioProcess.start(program, folder);
@@ -374,7 +376,7 @@ class MinioImportIT {
     }
 
     /** MinIO copies the objects itself, as to a second site, and Anvil copies objects to MinIO. */
-    @ParameterizedTest(allowZeroInvocations = true)
+    @ParameterizedTest
     @MethodSource("installed")
     void bothStoresReplicateToEachOther(Path program, Up up) throws Exception {
         try (MinioProcess minio = MinioProcess.start(program, folder);

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -34,10 +35,13 @@ final class MinioProcess implements AutoCloseable {
         this.endpoint = endpoint;
     }
 
-    /** Returns every program with the name minio in the folders of the PATH, so that several versions can be tested. */
+    /** Returns the programs {@code minio} and {@code minio-VERSION} in all folders of the PATH. */
     static Stream<Path> installed() {
         return Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
-                .map(folder -> Path.of(folder, "minio"))
+                .map(folder -> new File(folder).listFiles((_, name) -> name.matches("minio(-[0-9.]+)?")))
+                .filter(Objects::nonNull)
+                .flatMap(Arrays::stream)
+                .map(File::toPath)
                 .filter(Files::isExecutable)
                 .distinct();
     }

@@ -1,5 +1,7 @@
 package dev.anvil.libp2p.interop;
 
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,11 +32,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests interoperability with js-libp2p. Runs with the profile {@code interop}. */
-@Tag("interop")
+/** Tests interoperability with js-libp2p. Needs Node.js and npm. */
+@RunsIn(Level.CI)
 final class JsInteropIT {
     private static final Topic TOPIC = new Topic("anvil-cluster");
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
