@@ -72,19 +72,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Campaigns run under load for minutes and check response times, so they use all JVM compilers. -->
-      <id>campaigns</id>
-      <activation>
-        <property>
-          <name>anvil.campaigns</name>
-        </property>
-      </activation>
-      <properties>
-        <anvil.suite.jvm/>
-      </properties>
-    </profile>
-  </profiles>
 </project>

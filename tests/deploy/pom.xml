@@ -49,6 +49,7 @@
         <configuration>
           <environmentVariables>
             <KUBECONFIG>${project.build.directory}/kubeconfig</KUBECONFIG>
+            <CONTAINERS_CONF>${project.basedir}/images/containers.conf</CONTAINERS_CONF>
           </environmentVariables>
         </configuration>
       </plugin>

@@ -1,7 +1,5 @@
 package dev.anvil.standalone;
 
-import dev.anvil.testkit.RunsIn;
-import dev.anvil.testkit.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.minio.MinioAdminClient;

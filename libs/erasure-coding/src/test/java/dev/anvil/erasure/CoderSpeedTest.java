@@ -21,7 +21,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
  * Compares each coder with the speed of ISA-L in C, by CPU time and in the same run, since only the ratio is
- * meaningful. Disabled by default, because it takes minutes and needs an idle machine: {@code -Danvil.benchmark=true}.
+ * meaningful. It takes minutes and needs an idle machine.
  * Requires a C compiler and the header of ISA-L.
  */
 @RunsIn(Level.BY_HAND)

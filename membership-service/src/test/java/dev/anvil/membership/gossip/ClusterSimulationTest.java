@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Simulates whole clusters in virtual time. {@code -Danvil.seed=N} repeats a run, {@code -Danvil.simulations=N} sets
  * the number of runs.
  */
+@RunsIn({Level.QUICK, Level.MODELS})
 class ClusterSimulationTest {
     private static final Duration TO_MEET = Duration.ofSeconds(5);
     private static final Duration TO_FIND_DOWN = Duration.ofSeconds(14);
@@ -55,7 +56,7 @@ class ClusterSimulationTest {
         }
     }
 
-    @RunsIn(Level.CI)
+    @RunsIn({Level.CI, Level.MODELS})
     @Test
     void twoHundredMembersAgree() {
         SimulatedCluster cluster = new SimulatedCluster(200, 0.05, seed);

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures snapshots, branches, a restore and a merge in a large bucket, and how long a writer waits meanwhile. Needs
- * {@code -Danvil.benchmark=true}. {@code anvil.history.objects} and {@code anvil.history.changed} set the sizes, which
+ * Measures snapshots, branches, a restore and a merge in a large bucket, and how long a writer waits meanwhile.
+ * {@code anvil.history.objects} and {@code anvil.history.changed} set the sizes, which
  * are multiples of 1,000. The objects that do not change share their blobs, so that the bucket is filled sooner.
  */
 @RunsIn(Level.BY_HAND)

@@ -11,8 +11,8 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures the time for a page of 1,000 keys at different positions. Disabled by default: {@code -Danvil.benchmark=true
- * -Danvil.listing.keys=10000000}.
+ * Measures the time for a page of 1,000 keys at different positions.
+ * {@code -Danvil.listing.keys=10000000} sets the size of the bucket.
  */
 @RunsIn(Level.BY_HAND)
 class ListingSpeedIT {

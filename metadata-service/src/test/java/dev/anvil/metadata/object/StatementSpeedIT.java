@@ -21,12 +21,12 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -34,10 +34,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Compares the CPU time that PostgreSQL needs for the commonest requests with that of the schema from before the
- * history, which is in another checkout: {@code -Danvil.benchmark=true -Danvil.previous=FOLDER}. Needs Linux.
+ * history, which is in another checkout: {@code -Danvil.previous=FOLDER}. Needs Linux.
  */
 @RunsIn(Level.BY_HAND)
-@EnabledIfSystemProperty(named = "anvil.previous", matches = ".+")
 class StatementSpeedIT {
     private static final int ROUNDS = 41;
     private static final int KEYS = 100;
@@ -70,7 +69,8 @@ class StatementSpeedIT {
 
     @Test
     void commonRequests() throws SQLException {
-        String previous = System.getProperty("anvil.previous") + "/metadata-service/src/main/resources/db/regional";
+        String checkout = Objects.requireNonNull(System.getProperty("anvil.previous"), "set -Danvil.previous=FOLDER");
+        String previous = checkout + "/metadata-service/src/main/resources/db/regional";
         try (Backend present = new Backend("classpath:db/regional", false);
                 Backend former = new Backend("filesystem:" + previous, true)) {
             Request put = (backend, round, i) -> backend.put(key(round, i));

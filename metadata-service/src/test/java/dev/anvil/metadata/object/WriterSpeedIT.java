@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares commits of 64 writers to one bucket and to 64 buckets. Disabled by default: {@code -Danvil.benchmark=true}.
+ * Compares commits of 64 writers to one bucket and to 64 buckets.
  */
 @RunsIn(Level.BY_HAND)
 class WriterSpeedIT {

@@ -24,8 +24,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Measures tasks per second with eight workers, with an empty queue and with a million waiting tasks. Disabled by
- * default: {@code -Danvil.benchmark=true}.
+ * Measures tasks per second with eight workers, with an empty queue and with a million waiting tasks.
  */
 @RunsIn(Level.BY_HAND)
 class TaskQueueSpeedIT {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.DriveFile;
-import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.disk.ZeroFiller;
 import dev.anvil.testkit.Level;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the engine with direct writes to the same disk. Disabled by default: {@code -Danvil.benchmark=true}.
+ * Compares the engine with direct writes to the same disk.
  * {@code -Djava.io.tmpdir} sets the folder.
  */
 @RunsIn(Level.BY_HAND)

@@ -53,7 +53,7 @@ class ApplicationsIT {
     }
 
     static List<Program> programs() throws IOException {
-        return Program.select(System.getProperty("anvil.applications"));
+        return Program.select(System.getProperty("anvil.applications", "quick"));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -26,7 +26,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
  * Follows docs/operations/backup.md: backs up both databases, and restores them on a new machine that has only the
- * drives and the secrets. Disabled by default: {@code -Danvil.recovery=true}.
+ * drives and the secrets.
  */
 @RunsIn(Level.DATABASES)
 class BackupAndRestoreIT {

@@ -14,7 +14,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /**
  * PostgreSQL's primary is killed while clients write, and its standby is promoted. The services must connect to it by
- * themselves, and no acknowledged write may be lost. Disabled by default: {@code -Danvil.recovery=true}.
+ * themselves, and no acknowledged write may be lost.
  */
 @RunsIn(Level.DATABASES)
 class DatabaseFailoverIT {

@@ -26,7 +26,7 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
  * no writer, stream, thread, memory or shard may remain. {@code -Danvil.disconnects=10000} sets the number.
  */
 @Timeout(600)
-@RunsIn(Level.DRIVES)
+@RunsIn(Level.TRANSFERS)
 class DisconnectsIT {
     private static final int UPLOADS = Integer.getInteger("anvil.disconnects", 1_000);
     private static final int WARM_UP = 100;

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
@@ -297,7 +296,6 @@ class FaultyDrivesIT {
 
     @Test
     @Order(7)
-    @EnabledIfSystemProperty(named = "anvil.faulty-drives", matches = "true")
     void damageIsDetectedAndRepairedAfterARestart() {
         closeClients();
         suite.kill();

@@ -15,14 +15,12 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
- * An object that is much larger than the heap is uploaded and downloaded in one request each. Takes minutes and is
- * disabled by default: {@code -Danvil.large-object-bytes=5368709120} for 5 GiB.
+ * An object that is much larger than the heap is uploaded and downloaded in one request each.
+ * {@code -Danvil.large-object-bytes} sets its size.
  */
-@RunsIn(Level.DRIVES)
+@RunsIn(Level.TRANSFERS)
 class LargeObjectIT {
-    static final String SIZE = "anvil.large-object-bytes";
-
-    private static final long BYTES = Long.getLong(SIZE, 1L << 30);
+    private static final long BYTES = Long.getLong("anvil.large-object-bytes", 1L << 30);
 
     @TempDir
     Path folder;

@@ -30,7 +30,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * Every pair needs a start of the suite, so a run tests one random pair of the fifteen; {@code -Danvil.lost-pairs=15}
  * tests all. {@link FaultyDrivesIT} removes pairs while the suite is running.
  */
-@RunsIn(Level.DRIVES)
+@RunsIn(Level.LOST_DRIVES)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LostDrivesIT {
     private static final int DRIVES = 6;

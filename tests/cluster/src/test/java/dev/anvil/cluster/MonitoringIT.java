@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /**
  * Runs Prometheus with the files of {@code deploy/monitoring} against a suite under load. Every panel of every
- * dashboard must have data. Disabled by default: {@code -Danvil.monitoring=true}.
+ * dashboard must have data.
  */
 @RunsIn(Level.PROXIES)
 class MonitoringIT {

@@ -27,8 +27,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /**
  * Six nodes with separate addresses are partitioned into two groups of three. PostgreSQL stays with the first group.
- * Takes minutes, requires root for the network namespaces, and is disabled by default:
- * {@code -Danvil.cluster.partition=true}.
+ * Requires root for the network namespaces.
  */
 @RunsIn(Level.NODES)
 class PartitionIT {

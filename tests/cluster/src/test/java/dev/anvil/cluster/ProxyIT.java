@@ -44,7 +44,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -241,11 +240,9 @@ class ProxyIT {
 
     /**
      * Tests all proxies at the same time, because a gateway needs long to restart. While one gateway drains, the client
-     * does not even retry reads. All other requests are retried with the SDK's defaults. Takes a minute, needs an idle
-     * machine, and is disabled by default: {@code -Danvil.proxy.leaving=true}.
+     * does not even retry reads. All other requests are retried with the SDK's defaults.
      */
     @Test
-    @EnabledIfSystemProperty(named = "anvil.proxy.leaving", matches = "true")
     void stoppedOrKilledGatewayCausesNoFailedRequests() throws Exception {
         List<BehindProxy> proxies = new ArrayList<>();
         List<S3Client> patient = new ArrayList<>();

@@ -20,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
- * The databases are restored to an earlier state. No shard may be deleted until an operator resumes the sweep. Starts
- * the suite three times and is disabled by default: {@code -Danvil.restore=true}.
+ * The databases are restored to an earlier state. No shard may be deleted until an operator resumes the sweep.
  */
 @Timeout(600)
 @RunsIn(Level.DATABASES)

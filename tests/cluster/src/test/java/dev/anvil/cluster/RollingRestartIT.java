@@ -29,7 +29,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /**
  * Six nodes in three zones, two of them behind a proxy. Under continuous load every process is restarted one by one, as
- * during an upgrade, and then a whole zone is lost. Needs an idle machine for six JVMs and is a campaign.
+ * during an upgrade, and then a whole zone is lost. Needs an idle machine for six JVMs.
  * {@code -Danvil.previous=FOLDER} names a checkout with a build of an earlier version: the nodes start with it and are
  * upgraded one by one.
  */

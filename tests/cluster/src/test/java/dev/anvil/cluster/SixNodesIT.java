@@ -25,16 +25,14 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
- * Starts six nodes with one drive each at the same time on empty databases. Needs an idle machine for six JVMs and is
- * disabled by default: {@code -Danvil.cluster.nodes=6}. {@code -Danvil.cluster.long=true} adds longer tests, including
- * a restart of the whole cluster. {@code -Danvil.patience} multiplies the time limits.
+ * Starts six nodes with one drive each at the same time on empty databases. Needs an idle machine for six JVMs;
+ * {@code -Danvil.patience} multiplies the time limits.
  */
 @RunsIn(Level.NODES)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -42,7 +40,7 @@ class SixNodesIT {
     private static final int NODES = 6;
     private static final Duration ALL_UP = Duration.ofSeconds(5);
     private static final Duration DOWN = Duration.ofSeconds(15);
-    private static final int SUSPENDED_SECONDS = Boolean.getBoolean("anvil.cluster.long") ? 30 : 6;
+    private static final int SUSPENDED_SECONDS = 30;
 
     @TempDir
     static Path folder;
@@ -155,7 +153,6 @@ class SixNodesIT {
 
     @Test
     @Order(4)
-    @EnabledIfSystemProperty(named = "anvil.cluster.long", matches = "true")
     void nodesRestartInAnyOrder() {
         long seed = Long.getLong("anvil.seed", System.nanoTime());
         System.out.println("order by -Danvil.seed=" + seed);

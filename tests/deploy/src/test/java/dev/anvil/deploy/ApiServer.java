@@ -28,7 +28,7 @@ final class ApiServer implements AutoCloseable {
     private final int port = Commands.freePort();
     private final KubernetesClient client;
 
-    private ApiServer(Path binary, Path folder) throws IOException, InterruptedException {
+    private ApiServer(Path folder) throws IOException, InterruptedException {
         this.folder = folder;
         int clients = Commands.freePort();
         int peers = Commands.freePort();
@@ -45,7 +45,7 @@ final class ApiServer implements AutoCloseable {
         Path key = signingKey();
         start(
                 "apiserver",
-                binary.toString(),
+                "kube-apiserver",
                 "--etcd-servers=http://127.0.0.1:" + clients,
                 "--bind-address=127.0.0.1",
                 "--secure-port=" + port,
@@ -68,8 +68,8 @@ final class ApiServer implements AutoCloseable {
         Commands.await(START_LIMIT, this::log, this::answers);
     }
 
-    static ApiServer start(Path binary, Path folder) throws IOException, InterruptedException {
-        return new ApiServer(binary, folder);
+    static ApiServer start(Path folder) throws IOException, InterruptedException {
+        return new ApiServer(folder);
     }
 
     private void start(String name, String... command) throws IOException {

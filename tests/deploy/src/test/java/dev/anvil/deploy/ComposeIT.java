@@ -2,7 +2,6 @@ package dev.anvil.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -20,17 +19,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Starts the compose files with other ports, using the images that ImagesIT has built. Disabled by default:
- * {@code -Danvil.compose=true}. COMPOSE sets the name of the command, such as docker-compose, and DOCKER_HOST the
- * socket, such as that of podman. Containers must be able to resolve each other's names; podman needs netavark and
- * aardvark-dns for this.
+ * Starts the compose files with other ports. Requires docker-compose, podman with netavark and aardvark-dns, and the
+ * images that {@code tests/deploy/images/build} creates.
  */
-@RunsIn(Level.IMAGES)
+@RunsIn(Level.COMPOSE)
 class ComposeIT {
     private static final Duration ONE_MACHINE = Duration.ofMinutes(3);
     /** The time for twenty containers that start at the same time. */
@@ -59,7 +57,10 @@ class ComposeIT {
             Map.entry("ANVIL_ADMIN_CLIENT_ID", CLUSTER_KEYS.id()),
             Map.entry("ANVIL_ADMIN_CLIENT_SECRET", CLUSTER_KEYS.secret()));
 
-    private static final String COMPOSE = System.getenv().getOrDefault("COMPOSE", "");
+    @TempDir
+    static Path sockets;
+
+    private static Process podman;
 
     @TempDir
     Path folder;
@@ -84,8 +85,23 @@ class ComposeIT {
     }
 
     @BeforeAll
-    static void requireCompose() {
-        assumeTrue(!COMPOSE.isBlank(), "the environment variable COMPOSE is not set");
+    static void startPodman() throws IOException, InterruptedException {
+        Path log = sockets.resolve("podman.log");
+        podman = new ProcessBuilder("podman", "system", "service", "--time=0", "unix://" + socket())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        Commands.await(ONE_MACHINE, () -> DeployFolder.read(log), () -> Files.exists(socket()));
+    }
+
+    @AfterAll
+    static void stopPodman() throws InterruptedException {
+        podman.destroy();
+        podman.waitFor();
+    }
+
+    private static Path socket() {
+        return sockets.resolve("podman.sock");
     }
 
     @Test
@@ -195,8 +211,9 @@ class ComposeIT {
             throws IOException {
         Map<String, String> environment = new HashMap<>(ENVIRONMENT);
         environment.putAll(more);
+        environment.put("DOCKER_HOST", "unix://" + socket());
         Path own = Files.createTempDirectory(folder, name);
-        return new ComposeProject(COMPOSE, "anvil-it-" + name, own, file, changes, environment);
+        return new ComposeProject("anvil-it-" + name, own, file, changes, environment);
     }
 
     private static Map<String, String> ports(GatewayPorts ports) {

@@ -3,7 +3,6 @@ package dev.anvil.deploy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -15,17 +14,8 @@ final class ComposeProject implements AutoCloseable {
     private final List<String> command;
     private final Map<String, String> environment;
 
-    /**
-     * @param compose the command for docker compose
-     * @param changes the texts to replace in the file, with their replacements
-     */
-    ComposeProject(
-            String compose,
-            String name,
-            Path folder,
-            String file,
-            Map<String, String> changes,
-            Map<String, String> environment)
+    /** @param changes the texts to replace in the file, with their replacements */
+    ComposeProject(String name, Path folder, String file, Map<String, String> changes, Map<String, String> environment)
             throws IOException {
         this.name = name;
         this.environment = environment;
@@ -36,10 +26,12 @@ final class ComposeProject implements AutoCloseable {
             }
             text = text.replace(change.getKey(), change.getValue());
         }
-        Files.writeString(folder.resolve(file), text);
+        Files.writeString(
+                folder.resolve(file),
+                text.replaceAll("image: (postgres|redis|haproxy):\\S+", "image: localhost/anvil-test/$1"));
         Files.copy(DeployFolder.root().resolve("compose/haproxy.cfg"), folder.resolve("haproxy.cfg"));
-        this.command = new ArrayList<>(List.of(compose.strip().split("\\s+")));
-        command.addAll(List.of("-p", name, "-f", folder.resolve(file).toString()));
+        this.command =
+                List.of("docker-compose", "-p", name, "-f", folder.resolve(file).toString());
     }
 
     ComposeProject up(String... more) throws IOException, InterruptedException {

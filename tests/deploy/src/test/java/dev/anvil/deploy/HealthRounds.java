@@ -29,7 +29,7 @@ final class HealthRounds implements AutoCloseable {
     }
 
     private static boolean isNeeded() {
-        return System.getenv().getOrDefault("DOCKER_HOST", "").contains("podman") && !Files.isDirectory(SYSTEMD);
+        return !Files.isDirectory(SYSTEMD);
     }
 
     private void run() {

@@ -9,14 +9,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Builds the images from {@code target/release} and runs them, with a read-only file system and without privileges.
- * Requires podman, buildah and a base image, and is disabled by default:
- * {@code -Danvil.images=true}. BASE, BUILD_OPTIONS and PODMAN_OPTIONS can be set in the environment.
+ * Runs the images of a release, with a read-only file system and without privileges. Requires podman, and the images
+ * that {@code tests/deploy/images/build} creates.
  */
 @RunsIn(Level.IMAGES)
 class ImagesIT {
@@ -52,15 +49,6 @@ class ImagesIT {
     /** Docker mounts a tmpfs with noexec, and podman only on request. */
     private static final List<String> RESTRICTIONS =
             List.of("--read-only", "--tmpfs=/tmp:noexec", "--cap-drop=ALL", "--security-opt=no-new-privileges");
-
-    @BeforeAll
-    static void buildImages() throws Exception {
-        Commands.run(
-                Map.of("TOOL", "buildah"),
-                DeployFolder.root().resolve("images/build").toString(),
-                "localhost/anvil",
-                "it");
-    }
 
     @Test
     void imageReplacesMinioWithoutPrivileges() throws Exception {
@@ -248,10 +236,6 @@ class ImagesIT {
 
     private static String podman(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("podman"));
-        String options = System.getenv().getOrDefault("PODMAN_OPTIONS", "");
-        if (!options.isBlank()) {
-            command.addAll(List.of(options.strip().split("\\s+")));
-        }
         command.addAll(Arrays.asList(arguments));
         return Commands.run(command.toArray(String[]::new));
     }

@@ -25,10 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Installs, upgrades, rolls back and removes the chart with Helm on Kubernetes' own API server, which validates every
- * object. No pods are started. Disabled by default: {@code -Danvil.kubernetes=PATH} names a kube-apiserver; etcd must
- * be on the PATH.
+ * object. No pods are started. Requires kube-apiserver and etcd on the PATH.
  */
-@RunsIn(Level.IMAGES)
+@RunsIn(Level.PACKAGES)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubernetesIT {
     private static final String NAMESPACE = "s3";
@@ -44,7 +43,7 @@ class KubernetesIT {
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        server = ApiServer.start(Path.of(System.getProperty("anvil.kubernetes")), folder);
+        server = ApiServer.start(folder);
         chart = FittingChart.of(server.version(), folder);
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Installs each package of {@code target/release} on a Debian without Java, and starts it as a new user would. Requires
- * root, debootstrap and the result of {@code anvil package}, and is disabled by default: {@code -Danvil.packages=true}.
+ * root, debootstrap and the result of {@code anvil package}.
  */
 @RunsIn(Level.PACKAGES)
 class PackagesIT {

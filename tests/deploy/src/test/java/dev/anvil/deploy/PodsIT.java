@@ -2,6 +2,7 @@ package dev.anvil.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.Release;
@@ -21,10 +22,9 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Runs the chart in a cluster with pods, while a client uploads and downloads objects. Disabled by default:
+ * Runs the chart in a cluster with pods, while a client uploads and downloads objects.
  * {@code -Danvil.kubeconfig=PATH} names a test cluster with the images of the chart and a default storage class. The
  * test uses the namespace {@code anvil-it} exclusively. {@code -Danvil.cluster.complete=true} also tests network
  * policies and autoscaling, which needs a metrics server.
@@ -92,8 +92,8 @@ class PodsIT {
     /** The client is an ordinary pod in this namespace. */
     @Test
     @Order(3)
-    @EnabledIfSystemProperty(named = COMPLETE, matches = "true")
     void networkPoliciesExposeOnlyGateways() {
+        assumeTrue(Boolean.getBoolean(COMPLETE), "needs -D" + COMPLETE + "=true");
         assertThat(load.reaches("anvil-gateway", 9000)).isTrue();
         assertThat(load.reaches("anvil-gateway", 50051)).isTrue();
         assertThat(load.reaches("anvil-metadata", 50061)).isFalse();
@@ -165,8 +165,8 @@ class PodsIT {
     /** The CPU requests are so small that every pod uses more than 1 % of them. */
     @Test
     @Order(9)
-    @EnabledIfSystemProperty(named = COMPLETE, matches = "true")
     void autoscalerAddsGateways() throws Exception {
+        assumeTrue(Boolean.getBoolean(COMPLETE), "needs -D" + COMPLETE + "=true");
         upgrade(6)
                 .set("logFormat", "ecs")
                 .set("gateway.autoscaling.enabled", true)

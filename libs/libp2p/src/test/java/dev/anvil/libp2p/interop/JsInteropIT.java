@@ -1,7 +1,5 @@
 package dev.anvil.libp2p.interop;
 
-import dev.anvil.testkit.RunsIn;
-import dev.anvil.testkit.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +19,8 @@ import dev.anvil.libp2p.identify.IdentifyClient;
 import dev.anvil.libp2p.ping.Ping;
 import dev.anvil.libp2p.transport.Connection;
 import dev.anvil.libp2p.wire.pb.IdentifyMessage;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;

@@ -437,6 +437,7 @@ class ConsoleIT {
     }
 
     @Test
+    @RunsIn({Level.CI, Level.TRANSFERS})
     void largeUploadContinuesAfterAReload() throws IOException {
         int parts = (int) Math.ceilDiv(UPLOAD_BYTES, PART_BYTES);
         double limit = TIMEOUT_MILLIS + UPLOAD_BYTES / 2_000.0;

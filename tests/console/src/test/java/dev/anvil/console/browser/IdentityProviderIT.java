@@ -48,6 +48,7 @@ class IdentityProviderIT {
     private static final String SECRET = "secret-of-the-client";
     private static final Pattern URL = Pattern.compile("https?://\\S+");
 
+    private static final String KEYCLOAK_VERSION = "26.7.3";
     private static final String KEYCLOAK_REALM = """
             {"realm": "acme", "enabled": true, "sslRequired": "none", "groups": [{"name": "staff"}],
              "users": [{"username": "alice", "enabled": true, "email": "alice@example.org", "emailVerified": true,
@@ -94,7 +95,6 @@ class IdentityProviderIT {
         }
     }
 
-    /** The property {@code anvil.keycloak} is the folder of an unpacked distribution. */
     @Test
     @RunsIn(Level.PROXIES)
     void keycloak() throws Exception {
@@ -248,8 +248,27 @@ class IdentityProviderIT {
         return builder.start();
     }
 
-    private Process startKeycloak(int port) throws IOException {
-        Path distribution = Path.of(System.getProperty("anvil.keycloak"));
+    private Path downloadKeycloak() throws IOException, InterruptedException {
+        Process maven = new ProcessBuilder(
+                        "mvn",
+                        "-B",
+                        "-q",
+                        "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:unpack",
+                        "-Dartifact=org.keycloak:keycloak-quarkus-dist:" + KEYCLOAK_VERSION + ":zip",
+                        "-DoutputDirectory=" + folder,
+                        "-DmarkersDirectory=" + folder)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(maven.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (maven.waitFor() != 0) {
+            throw new IOException("Maven could not download Keycloak:\n" + output);
+        }
+        return folder.resolve("keycloak-" + KEYCLOAK_VERSION);
+    }
+
+    private Process startKeycloak(int port) throws IOException, InterruptedException {
+        Path distribution = downloadKeycloak();
         Files.writeString(
                 Files.createDirectories(distribution.resolve("data/import")).resolve("acme.json"), KEYCLOAK_REALM);
         ProcessBuilder builder = new ProcessBuilder(

@@ -1,0 +1,16 @@
+# Debian's packages in place of the images that the compose files take from Docker Hub.
+FROM localhost/anvil-test/debian AS servers
+RUN apt-get update \
+    && RUNLEVEL=1 DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends haproxy postgresql redis-server \
+    && ln -s /usr/lib/postgresql/*/bin/* /usr/local/bin/
+
+FROM servers AS postgres
+COPY --chmod=755 postgres /usr/local/bin/start-postgres
+USER postgres
+STOPSIGNAL SIGINT
+CMD ["start-postgres"]
+
+FROM servers AS redis
+
+FROM servers AS haproxy
+CMD ["haproxy", "-f", "/usr/local/etc/haproxy/haproxy.cfg"]
