@@ -9,28 +9,13 @@ env:
   VERSION: ${{ github.ref_name }}
   ANVIL_RELEASES: ${{ github.server_url }}/${{ github.repository }}/releases
 jobs:
+  # The data of all releases, and a rolling upgrade from the last one under load.
   upgrade:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v4
-        with:
-          fetch-depth: 0
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: "25"
-          cache: maven
-      - name: Tools
-        run: sudo apt-get update && sudo apt-get install -y haproxy
-      - name: The data of all releases, and a rolling upgrade from the last one under load
-        run: |
-          # The first release is upgraded from itself.
-          git worktree add "$RUNNER_TEMP/previous" "$(git describe --tags --abbrev=0 --match 'v*' HEAD^ || echo HEAD)"
-          "$RUNNER_TEMP/previous/anvil" up --help
-          mvn -B -ntp -pl tests/cluster -am -Danvil.campaigns=true -Danvil.previous="$RUNNER_TEMP/previous" -Danvil.quick-build \
-            -Dspotless.check.skip -Djunit.jupiter.execution.parallel.enabled=false -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
-            -Dit.test='PreviousVersionsIT,RollingRestartIT#rollingRestart*' -Dfailsafe.failIfNoSpecifiedTests=false verify
+    uses: ./.github/workflows/tests.yml
+    with:
+      name: upgrades
+      install: long
+      command: ./anvil test PreviousVersionsIT && ./anvil test --long upgrades
 
   packages:
     needs: upgrade
@@ -54,9 +39,11 @@ jobs:
       - name: Packages and images
         run: ANVIL_IMAGES=ghcr.io/${GITHUB_REPOSITORY,,} ./anvil package "${VERSION#v}"
       - name: Install and start each package
+        # Maven is called directly, so that the files that are published are not built again.
         run: |
-          sudo --preserve-env=JAVA_HOME,PATH mvn -B -ntp -pl tests/deploy -Danvil.packages=true -Danvil.quick-build \
-            -Dspotless.check.skip -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dit.test=PackagesIT verify
+          sudo --preserve-env=JAVA_HOME,PATH mvn -B -ntp -pl tests/deploy -am -Danvil.levels=packages -Danvil.quick-build \
+            -Dspotless.check.skip -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dit.test=PackagesIT \
+            -Dfailsafe.failIfNoSpecifiedTests=false verify
       - uses: actions/upload-artifact@v4
         with:
           name: release-${{ runner.arch }}
@@ -114,6 +101,7 @@ jobs:
     steps:
       - uses: actions/download-artifact@v4
         with:
+          pattern: release-*
           path: release
           merge-multiple: true
       - name: Checksums of both platforms
