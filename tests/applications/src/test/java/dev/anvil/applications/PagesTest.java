@@ -32,7 +32,7 @@ class PagesTest {
             Files.writeString(readme, expected);
         }
         assertThat(readme)
-                .as("to update the table, run: mvn -pl tests/applications test -Danvil.golden.update=true")
+                .as("to update the table, run: ./anvil test PagesTest -Danvil.golden.update=true")
                 .hasContent(expected);
     }
 

@@ -100,7 +100,7 @@ class ChartTest {
             Files.writeString(golden, rendered);
         }
         assertThat(rendered)
-                .as("%s; when the change is meant: mvn -pl tests/deploy test -Danvil.golden.update=true", golden)
+                .as("%s; when the change is meant: ./anvil test ChartTest -Danvil.golden.update=true", golden)
                 .isEqualTo(Files.readString(golden));
     }
 
