@@ -3,6 +3,7 @@ package dev.anvil.testkit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The command that runs a test. Each part of {@code anvil test --long} is a level, and ends within 20 minutes. */
 public enum Level {
@@ -74,9 +75,14 @@ public enum Level {
         return content;
     }
 
-    /** The system properties with which the tests of this level do more than by default. */
+    /**
+     * The options for Maven, with which the tests of this level do more than by default. Long checks run one at a time,
+     * because each of them uses the whole machine.
+     */
     public List<String> options() {
-        return options;
+        Stream<String> alone =
+                isLong() ? Stream.of("-T1", "-Djunit.jupiter.execution.parallel.enabled=false") : Stream.empty();
+        return Stream.concat(alone, options.stream()).toList();
     }
 
     @Override
