@@ -66,10 +66,12 @@ class BackupAndRestoreIT {
                 dump(server, dumps);
                 put(s3, "after");
                 SIZES.forEach(size -> s3.deleteObject(b -> b.bucket(BUCKET).key("deleted-later-" + size)));
+                // A deleted blob is no longer counted, but keeps its shards until the reclaim delay has passed.
                 Waiting.until(
                         "the deleted blobs are reclaimed",
                         Duration.ofSeconds(40),
-                        () -> counts(suite).equals(new Counts(3L * SIZES.size(), 0, 0, 0)));
+                        () -> sum(verify(suite), "shards") == 3 * shardsOf(SIZES));
+                assertThat(counts(suite)).isEqualTo(new Counts(3L * SIZES.size(), 0, 0, 0));
                 // Simulates several months, and reports the new epoch to the drives.
                 server.execute("anvil_regional", "update catalogue set epoch = epoch + 1000000");
                 assertThat(verify(suite)).contains("\"fine\": true");

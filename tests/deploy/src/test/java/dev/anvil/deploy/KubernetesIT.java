@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KubernetesIT {
     private static final String NAMESPACE = "s3";
     private static final String RELEASE = "anvil";
+    private static final String REGISTRY = "registry.example.com";
     private static final Path GOLDEN = Path.of("src/test/resources/golden/defaults.yaml");
 
     @TempDir
@@ -132,6 +133,7 @@ class KubernetesIT {
                 .withNamespace(NAMESPACE)
                 .createNamespace()
                 .withKubeConfig(server.kubeconfig())
+                .set("image.registry", REGISTRY)
                 .call();
     }
 
@@ -140,7 +142,8 @@ class KubernetesIT {
                 .upgrade()
                 .withName(RELEASE)
                 .withNamespace(NAMESPACE)
-                .withKubeConfig(server.kubeconfig());
+                .withKubeConfig(server.kubeconfig())
+                .set("image.registry", REGISTRY);
     }
 
     private static KubernetesClient client() {
