@@ -2,6 +2,8 @@ package dev.anvil.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script {@code anvil} in a tree that is not built. */
+@RunsIn(Level.CI)
 class LauncherScriptIT {
     @ParameterizedTest
     @ValueSource(strings = {"", "help", "--help", "up --help", "help join", "cp -h", "admin tenants --help"})

@@ -14,6 +14,8 @@ import dev.anvil.metadata.v1.TaskType;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,6 +37,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** Runs the whole service against fake services on real sockets. */
 @Timeout(60)
+@RunsIn(Level.CI)
 class GcWorkerIT {
     private final FakeSuite suite = suite();
     private final ConfigurableApplicationContext worker = new SpringApplication(GcWorkerApplication.class)

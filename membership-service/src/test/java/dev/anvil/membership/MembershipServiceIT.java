@@ -21,6 +21,8 @@ import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.membership.peer.MembershipLinkFactory;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -53,6 +55,7 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 
 /** Runs the whole service with the links of real services over real sockets. */
 @Timeout(60)
+@RunsIn(Level.CI)
 class MembershipServiceIT {
     private static final String SECRET = "a secret for this test only";
 

@@ -8,6 +8,7 @@ import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.standalone.peer.DriveBytes;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -171,8 +172,7 @@ class UpIT {
 
     @Test
     void acknowledgedObjectsSurviveAKill() throws Exception {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
+        long seed = Seed.value();
         Path data = folder.resolve("data");
         Map<String, Long> acknowledged = new ConcurrentHashMap<>();
         Map<String, Long> tried = new ConcurrentHashMap<>();

@@ -22,6 +22,8 @@ import dev.anvil.metadata.v1.QuotaChange;
 import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.metadata.v1.UpdateAppRequest;
 import dev.anvil.metadata.v1.UpdateTenantRequest;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
@@ -40,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs commands against a fake of the administration API, which records their requests. */
+@RunsIn(Level.CI)
 class AdminCommandsIT {
     private final List<Message> requests = new CopyOnWriteArrayList<>();
     private final StringWriter out = new StringWriter();

@@ -3,6 +3,8 @@ package dev.anvil.cli.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +36,7 @@ class FileDownloadTest {
     }
 
     @Test
+    @RunsIn(Level.CI)
     void partialFileOfAnotherUserIsNotContinued() throws IOException {
         assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "only root can change the owner of a file");
         Path planted = Files.setAttribute(partial(), "unix:uid", 65_534);

@@ -2,6 +2,7 @@ package dev.anvil.console.preview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Seed;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -40,7 +41,7 @@ class TextDiffTest {
 
     @Test
     void theChangesLeadFromOneTextToTheOther() {
-        Random random = new Random(28);
+        Random random = Seed.random();
         for (int run = 0; run < 500; run++) {
             // Short and different texts, so that no line is skipped.
             List<String> before = letters(random);

@@ -8,6 +8,7 @@ import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.RequestHeaders;
 import dev.anvil.signature.PayloadSigningMode;
+import dev.anvil.testkit.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -251,7 +252,7 @@ class HttpRequestBodyTest {
     /** Random input is refused with an S3 error and never accepted as part of the body. */
     @Test
     void refusesInvalidEncodings() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
+        long seed = Seed.value();
         Random random = new Random(seed);
         String good = "5\r\nhello\r\n6\r\n world\r\n0\r\nx-amz-checksum-crc32c:yZRlqg==\r\n\r\n";
         for (int round = 0; round < 3000; round++) {
@@ -280,8 +281,7 @@ class HttpRequestBodyTest {
     /** Large bodies are hashed in parallel. The results do not depend on the sizes of the reads. */
     @Test
     void computesDigestsOfLargeBodiesInParallel() throws Exception {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        Random random = new Random(seed);
+        Random random = Seed.random();
         for (int round = 0; round < 10; round++) {
             byte[] bytes = new byte[(1 << 20) + random.nextInt(1 << 20)];
             random.nextBytes(bytes);
@@ -293,10 +293,9 @@ class HttpRequestBodyTest {
                     new PayloadSigningMode.WholeHash(sha256),
                     pool);
             try (BodyStream stream = body.open(Set.of(Checksum.Algorithm.values()))) {
-                assertThat(stream.readAllBytes()).as("seed %d", seed).isEqualTo(bytes);
+                assertThat(stream.readAllBytes()).isEqualTo(bytes);
                 BodyDigests digests = stream.digests();
                 assertThat(digests.md5().value())
-                        .as("seed %d", seed)
                         .isEqualTo(HexFormat.of()
                                 .formatHex(MessageDigest.getInstance("MD5").digest(bytes)));
                 for (Checksum.Algorithm algorithm : Checksum.Algorithm.values()) {

@@ -11,6 +11,7 @@ import dev.anvil.model.BlobId;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ETag;
 import dev.anvil.model.TenantId;
+import dev.anvil.testkit.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class DataKeyTest {
-    private final long seed = Long.getLong("anvil.seed", System.nanoTime());
+    private final long seed = Seed.value();
     private final Random random = new Random(seed);
     private final byte[] installation = bytes(32);
     private final ObjectDataKeyFactory dataKeys = ObjectDataKeyFactory.of(installation);

@@ -9,6 +9,8 @@ import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.VersionId;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Sends events to webhooks on the loopback interface. */
+@RunsIn(Level.CI)
 class EventSenderIT {
     private final List<String> received = new CopyOnWriteArrayList<>();
     private final Map<String, Integer> statusByPath = new ConcurrentHashMap<>();

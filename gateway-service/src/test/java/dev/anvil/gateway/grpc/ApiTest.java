@@ -50,6 +50,7 @@ import dev.anvil.metadata.v1.ListRegionsRequest;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.testkit.Seed;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -62,7 +63,6 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -213,14 +213,12 @@ final class ApiTest {
     @Test
     void putsAndGetsAnObjectInChunks() throws Exception {
         createBucket("photos");
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
         byte[] bytes = new byte[5_000_000];
-        new Random(seed).nextBytes(bytes);
+        Seed.random().nextBytes(bytes);
         PutObjectResponse put = put("photos", "cat", bytes, 300_000, null).get(30, TimeUnit.SECONDS);
         assertThat(put.getEtag()).hasSize(32);
         assertThat(put.getVersionId()).isEqualTo("null");
         assertThat(get(GetObjectRequest.newBuilder().setBucketName("photos").setObjectKey("cat")))
-                .as("seed " + seed)
                 .isEqualTo(bytes);
         assertThat(get(GetObjectRequest.newBuilder()
                         .setBucketName("photos")

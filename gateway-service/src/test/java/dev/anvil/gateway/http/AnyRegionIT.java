@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.crypto.Hashes;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,6 +38,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /** A gateway whose operator has not named a region. {@link SdkIT} has one with a name. */
+@RunsIn(Level.CI)
 class AnyRegionIT {
     private static final String KEY = "ANVILTESTACCESSKEY00";
     private static final String SECRET = "secretsecretsecretsecretsecretsecret0000";

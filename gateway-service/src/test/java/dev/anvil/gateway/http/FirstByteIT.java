@@ -3,11 +3,14 @@ package dev.anvil.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.catalogue.Credential;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** The time to first byte does not include the time that a slow client needs for the download. */
+@RunsIn(Level.CI)
 class FirstByteIT {
     private static final String KEY = "ANVILFIRSTBYTEACCESS";
     private static final String SECRET = "secretsecretsecretsecretsecretsecret0000";

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.http.RawClient.Response;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Form uploads as sent by browsers. */
+@RunsIn(Level.CI)
 class FormIT {
     private static final String KEY = "ANVILFORMACCESSKEY00";
     private static final String SECRET = "secretsecretsecretsecretsecretsecret0000";

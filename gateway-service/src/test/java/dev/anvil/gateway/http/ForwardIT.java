@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.model.RegionName;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.EOFException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,6 +37,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /** A gateway forwards requests for a bucket of another region to a gateway of that region. */
+@RunsIn(Level.CI)
 class ForwardIT {
     private static final RegionName REMOTE = new RegionName("us-test-2");
     private static final String SECRET = "--anvil.gateway.forward.secret=0123456789abcdef";

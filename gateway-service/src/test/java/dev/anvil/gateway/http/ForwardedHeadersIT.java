@@ -3,6 +3,8 @@ package dev.anvil.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.catalogue.Credential;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,6 +14,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** {@code X-Forwarded-*} headers are trusted only from configured proxies. */
+@RunsIn(Level.CI)
 class ForwardedHeadersIT {
     private static final String ONLY_BY_TLS = """
             {"Statement":[{"Effect":"Allow","Principal":"*","Action":"s3:PutObject","Resource":"arn:aws:s3:::photos/*",

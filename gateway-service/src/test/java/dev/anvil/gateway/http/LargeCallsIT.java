@@ -3,7 +3,6 @@ package dev.anvil.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -12,6 +11,8 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
 import dev.anvil.api.v1.ListBucketsRequest;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** gRPC messages that are too large are refused before they are parsed. */
+@RunsIn(Level.CI)
 class LargeCallsIT {
     private static TestGateway gateway;
     private static ManagedChannel channel;
@@ -74,7 +76,7 @@ class LargeCallsIT {
                     .isEqualTo(404);
         }
         root.detachAppender(log);
-        assertThat(log.list).noneMatch(event -> event.getLevel().isGreaterOrEqual(Level.WARN));
+        assertThat(log.list).noneMatch(event -> event.getLevel().isGreaterOrEqual(ch.qos.logback.classic.Level.WARN));
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.anvil.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.catalogue.Credential;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.net.URI;
 import java.net.URL;
 import java.time.Duration;
@@ -30,6 +32,7 @@ import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /** S3 over HTTP/2 without TLS on the shared port, as sent by a proxy that uses one connection for S3 and gRPC. */
+@RunsIn(Level.CI)
 class PlainHttp2IT {
     private static final String KEY = "ANVILHTTP2ACCESSKEY0";
     private static final String SECRET = "secretsecretsecretsecretsecretsecret0000";

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.gateway.catalogue.Credential;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -31,6 +33,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Calls the APIs with the query protocol on the port of S3. */
+@RunsIn(Level.CI)
 class QueryIT {
     private static final String KEY = "ANVILTESTACCESSKEY00";
     private static final String SECRET = "secretsecretsecretsecretsecretsecret0000";

@@ -3,6 +3,8 @@ package dev.anvil.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.http.RawClient.Response;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** A stopping gateway reports that it is not ready before it refuses requests. */
+@RunsIn(Level.CI)
 final class ShutdownIT {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 

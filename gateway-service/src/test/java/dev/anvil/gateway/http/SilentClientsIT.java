@@ -3,6 +3,8 @@ package dev.anvil.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.catalogue.Credential;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -12,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connections on which the client sends nothing are closed after a time limit. */
+@RunsIn(Level.CI)
 class SilentClientsIT {
     private static final String KEY = "ANVILSILENTACCESSKEY";
     private static final String SECRET = "secretsecretsecretsecretsecretsecret0000";

@@ -14,6 +14,8 @@ import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.identityprovider.AccountOidcProvider;
 import dev.anvil.gateway.identityprovider.TestIssuer;
 import dev.anvil.gateway.setting.StoredSetting;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -36,6 +38,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Exchanges tokens and passwords of people for credentials, which then work with S3. */
+@RunsIn(Level.CI)
 class SingleSignOnIT {
     private static final String ROLE_OF_STAFF = "staff-reader";
     private static final String ROLE_OF_ADMINISTRATORS = "administrators";

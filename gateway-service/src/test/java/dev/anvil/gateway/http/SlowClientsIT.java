@@ -3,6 +3,8 @@ package dev.anvil.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.catalogue.Credential;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Anonymous clients that send single bytes slowly do not block other clients. */
+@RunsIn(Level.CI)
 class SlowClientsIT {
     private static final String KEY = "ANVILSLOWACCESSKEY00";
     private static final String SECRET = "secretsecretsecretsecretsecretsecret0000";

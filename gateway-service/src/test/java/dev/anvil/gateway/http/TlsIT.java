@@ -8,6 +8,8 @@ import dev.anvil.api.v1.ListBucketsRequest;
 import dev.anvil.api.v1.ListBucketsResponse;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both ports of a gateway use TLS, and renewed certificate files are loaded. */
+@RunsIn(Level.CI)
 class TlsIT {
     private static final String BIG = "x".repeat(300_000);
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.gateway.catalogue.Credential;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shared port does not keep responses for clients that never read them. */
 @Timeout(value = 1, unit = TimeUnit.MINUTES)
+@RunsIn(Level.CI)
 class UnreadResponsesIT {
     private static final String KEY = "ANVILUNREADACCESSKEY";
     private static final String SECRET = "secretsecretsecretsecretsecretsecret0000";

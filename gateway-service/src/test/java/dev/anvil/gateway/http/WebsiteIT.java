@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.http.RawClient.Response;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Requests to the host names of websites. */
+@RunsIn(Level.CI)
 class WebsiteIT {
     private static final String KEY = "ANVILSITEACCESSKEY00";
     private static final String SECRET = "secretsecretsecretsecretsecretsecret0000";

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.anvil.gateway.sharedcache.SharedCache.Kind;
 import dev.anvil.model.TenantId;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SslOptions;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Two gateways share a real Redis server. */
+@RunsIn(Level.CI)
 class RedisCacheIT {
     private static final Duration FRESH = Duration.ofMillis(600);
     private static final byte[] KEY = "0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.US_ASCII);

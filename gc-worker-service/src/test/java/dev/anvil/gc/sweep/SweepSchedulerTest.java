@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
 import dev.anvil.model.DriveId;
+import dev.anvil.testkit.Seed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ class SweepSchedulerTest {
     private final FakeDrives drives = new FakeDrives();
     private final Set<DriveId> own = Set.of(drives.add(), drives.add(), drives.add());
     private final List<DriveId> swept = new ArrayList<>();
-    private final long seed = Long.getLong("anvil.seed", System.nanoTime());
+    private final long seed = Seed.value();
     private Instant now = Instant.EPOCH;
     private boolean failing;
 

@@ -2,6 +2,7 @@ package dev.anvil.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -66,7 +67,7 @@ class BufferPoolTest {
 
     @Test
     void poolSizeIsLimitedWithManyThreads() throws Exception {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
+        long seed = Seed.value();
         BufferPool pool = new BufferPool(8 * STRIPE);
         List<Future<?>> users = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(4)) {

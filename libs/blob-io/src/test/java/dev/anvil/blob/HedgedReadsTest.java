@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Six drives with a short delay for every read, until one or all of them become slower. */
 @Timeout(60)
+@RunsIn(Level.CI)
 final class HedgedReadsTest {
     private static final int READS = 500;
     private static final Duration USUAL = Duration.ofMillis(4);
@@ -47,7 +48,6 @@ final class HedgedReadsTest {
     private final BlobIoFactory io = on(drives, BlobIoSettings.DEFAULT);
     private final byte[] body = new byte[1 << 18];
 
-    @RunsIn(Level.CI)
     @Test
     void slowDriveAtMostDoublesThe99thPercentile() throws IOException {
         new Random(1).nextBytes(body);
@@ -74,7 +74,6 @@ final class HedgedReadsTest {
     }
 
     /** The higher value exceeds the maximum delay before a hedged request. */
-    @RunsIn(Level.CI)
     @ParameterizedTest
     @ValueSource(ints = {80, 700})
     void slowDrivesGetHardlyMoreRequestsThanUsual(int millis) throws Exception {
@@ -93,7 +92,6 @@ final class HedgedReadsTest {
     }
 
     /** The budget for hedged requests was used while all drives were slow. */
-    @RunsIn(Level.CI)
     @Test
     void hangingDriveDoesNotBlockConcurrentReaders() throws Exception {
         BlobLayout blob = write(body.length);
@@ -112,7 +110,6 @@ final class HedgedReadsTest {
      * One of four drives hangs, and another one fails later. The replacement for the failed one has not answered when
      * the read of the first one times out.
      */
-    @RunsIn(Level.CI)
     @Test
     void replacementShardHasItsFullTimeout() throws IOException {
         new Random(1).nextBytes(body);

@@ -9,6 +9,7 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
+import dev.anvil.testkit.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 
 /** The base of tests that use fake drives. */
 abstract class OnFakeDrives {
@@ -46,14 +46,7 @@ abstract class OnFakeDrives {
     final BlobIoFactory io =
             new BlobIoFactory(drives, ErasureCoderFactory.choose(CodingKernelType.WORDS), SETTINGS, buffers, CLOCK);
     final List<ShardDamage> damages = new ArrayList<>();
-    Random random = new Random(0);
-
-    @BeforeEach
-    void seed() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        random = new Random(seed);
-    }
+    final Random random = Seed.random();
 
     @AfterEach
     void assertAllUnitsReleased() {

@@ -3,11 +3,12 @@ package dev.anvil.checksum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class Crc64NvmeTest {
     @Test
@@ -20,12 +21,20 @@ class Crc64NvmeTest {
         assertThat(crc.getValue()).isZero();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void resultDoesNotDependOnTheSizeOfUpdates(boolean useNative) {
-        assumeTrue(!useNative || NativeChecksums.AVAILABLE, NativeChecksums::reason);
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        Random random = new Random(seed);
+    @Test
+    void resultDoesNotDependOnTheSizeOfUpdates() {
+        compareWithSingleBytes(false);
+    }
+
+    @Test
+    @RunsIn(Level.CI)
+    void nativeCodeHasTheSameResult() {
+        assumeTrue(NativeChecksums.AVAILABLE, NativeChecksums::reason);
+        compareWithSingleBytes(true);
+    }
+
+    private static void compareWithSingleBytes(boolean useNative) {
+        Random random = Seed.random();
         for (int length = 0; length < 700; length++) {
             byte[] bytes = new byte[length + 3];
             random.nextBytes(bytes);
@@ -35,7 +44,7 @@ class Crc64NvmeTest {
             for (int i = 3; i < bytes.length; i++) {
                 oneByOne.update(bytes[i]);
             }
-            assertThat(atOnce.getValue()).as("seed %d, length %d", seed, length).isEqualTo(oneByOne.getValue());
+            assertThat(atOnce.getValue()).as("length %d", length).isEqualTo(oneByOne.getValue());
         }
     }
 }

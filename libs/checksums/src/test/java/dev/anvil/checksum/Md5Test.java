@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@RunsIn(Level.CI)
 class Md5Test {
     @BeforeEach
     void needsTheNativeCode() {
@@ -41,8 +45,7 @@ class Md5Test {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 15, 16, 17, 40})
     void concurrentMessagesAreIndependent(int threads) throws Exception {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
+        long seed = Seed.value();
         MultiBufferMd5 hasher = new MultiBufferMd5();
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Boolean>> results = new ArrayList<>();
@@ -167,8 +170,7 @@ class Md5Test {
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 17})
     void delayIsLimited(int threads) throws Exception {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
+        long seed = Seed.value();
         MultiBufferMd5 hasher = new MultiBufferMd5();
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Boolean>> results = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.anvil.erasure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -69,8 +70,7 @@ final class ErasureCoderTest {
     @ParameterizedTest
     @MethodSource("schemes")
     void allCodersAgreeForEveryCombinationOfLostUnits(int[] scheme) {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
+        long seed = Seed.value();
         Random random = new Random(seed);
         List<ErasureCoder> coders =
                 all().stream().map(coding -> coding.coder(scheme[0], scheme[1])).toList();
@@ -101,7 +101,7 @@ final class ErasureCoderTest {
     void unitsMayShareAnArray(ErasureCoderFactory coding) {
         ErasureCoder coder = coding.coder(4, 2);
         int length = 5000;
-        Random random = new Random(7);
+        Random random = Seed.random();
         byte[] stripe = new byte[6 * length];
         random.nextBytes(stripe);
         UnitBuffer[] units = new UnitBuffer[6];

@@ -9,6 +9,7 @@ import dev.anvil.model.NodeId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +22,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class PlacementTest {
@@ -29,14 +29,7 @@ final class PlacementTest {
     private static final long TERABYTE = 1L << 40;
     private static final int SHARDS = 6;
 
-    private Random random = new Random(0);
-
-    @BeforeEach
-    void seed() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        random = new Random(seed);
-    }
+    private final Random random = Seed.random();
 
     @Test
     void resultDoesNotDependOnTheOrderOfDrives() {

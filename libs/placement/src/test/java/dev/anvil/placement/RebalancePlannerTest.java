@@ -10,6 +10,7 @@ import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.model.TimeOrderedUuid;
+import dev.anvil.testkit.Seed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +28,6 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RebalancePlannerTest {
@@ -39,15 +39,10 @@ class RebalancePlannerTest {
     private static final List<Function<RebalanceDrive, Object>> LEVELS =
             List.of(RebalanceDrive::zone, RebalanceDrive::node, RebalanceDrive::disk);
 
-    private final long seed = Long.getLong("anvil.seed", System.nanoTime());
+    private final long seed = Seed.value();
     private final Random random = new Random(seed);
     private final Map<DriveId, RebalanceDrive> drives = new LinkedHashMap<>();
     private final List<BlobLayout> blobs = new ArrayList<>();
-
-    @BeforeEach
-    void printSeed() {
-        System.out.println("-Danvil.seed=" + seed);
-    }
 
     @Test
     void seventhDriveIsFilledLikeTheOthers() {

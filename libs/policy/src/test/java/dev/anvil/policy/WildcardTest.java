@@ -2,6 +2,7 @@ package dev.anvil.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Seed;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,7 +12,7 @@ final class WildcardTest {
     /** Compares the matcher with a naive implementation. */
     @Test
     void matchesLikeTheReferenceImplementation() {
-        Random random = new Random(24);
+        Random random = Seed.random();
         int matched = 0;
         for (int i = 0; i < 50_000; i++) {
             String pattern = text(random, "aab\u00e9*?", 8);

@@ -5,17 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.membership.gossip.SimulatedCluster.Machine;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Simulates whole clusters in virtual time. {@code -Danvil.seed=N} repeats a run, {@code -Danvil.simulations=N} sets
- * the number of runs.
+ * Simulates whole clusters in virtual time. {@code -Danvil.simulations=N} sets the number of runs.
  */
 @RunsIn({Level.QUICK, Level.MODELS})
 class ClusterSimulationTest {
@@ -24,13 +23,8 @@ class ClusterSimulationTest {
     private static final Duration TO_REFUTE = Duration.ofSeconds(6);
     private static final Duration TO_HEAL = Duration.ofSeconds(15);
 
-    private final long seed = Long.getLong("anvil.seed", System.nanoTime());
+    private final long seed = Seed.value();
     private final int simulations = Integer.getInteger("anvil.simulations", 1);
-
-    @BeforeEach
-    void printSeed() {
-        System.out.println("simulated clusters with -Danvil.seed=" + seed);
-    }
 
     @ParameterizedTest
     @CsvSource({"3, 0.0", "3, 0.2", "7, 0.1", "30, 0.2", "60, 0.05"})

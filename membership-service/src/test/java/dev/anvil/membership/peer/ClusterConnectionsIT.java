@@ -7,12 +7,15 @@ import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.host.HostSettings;
 import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.membership.gossip.MemberId;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@RunsIn(Level.CI)
 class ClusterConnectionsIT {
     private static final String ADDRESS = "/ip4/127.0.0.1/udp/1/quic-v1";
 

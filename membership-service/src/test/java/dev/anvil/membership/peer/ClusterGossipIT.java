@@ -32,6 +32,9 @@ import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,6 +63,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members over real sockets, and hosts without the cluster secret. */
 @Timeout(90)
+@RunsIn(Level.CI)
 class ClusterGossipIT {
     private static final ClusterSecret OURS = ClusterSecret.of("the secret of these members");
     private static final ClusterSecret THEIRS = ClusterSecret.of("the secret of other members");
@@ -243,9 +247,7 @@ class ClusterGossipIT {
         Participant first = new Participant(OURS, "");
         Participant second = new Participant(OURS, first.gossip.address());
         await(() -> first.upNodes() == 2 && second.upNodes() == 2);
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("garbage by -Danvil.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = Seed.random();
         Multiaddr target = Multiaddr.parse(first.gossip.address());
 
         throwDatagramsAt(target, random);

@@ -17,6 +17,7 @@ import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.testkit.Seed;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -91,9 +92,7 @@ class MemberHeartbeatCodecTest {
 
     @Test
     void detectsChangedBitsAndInvalidInput() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("garbage by -Danvil.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = Seed.random();
         byte[] good = codec.encode(heartbeat);
         for (int i = 0; i < 2_000; i++) {
             byte[] bad = good.clone();

@@ -10,6 +10,8 @@ import dev.anvil.libp2p.host.HostSettings;
 import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@RunsIn(Level.CI)
 class PeerAddressReachabilityCheckerIT {
     private static final Multiaddr LOOPBACK = Multiaddr.parse("/ip4/127.0.0.1/udp/0/quic-v1");
 

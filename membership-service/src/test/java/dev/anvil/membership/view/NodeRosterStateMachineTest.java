@@ -9,6 +9,7 @@ import dev.anvil.model.NodeId;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.testkit.SeededTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -475,9 +476,8 @@ class NodeRosterStateMachineTest {
      * After any sequence of events: versions never decrease, every change of a view has a new version, and states
      * follow from silence.
      */
-    @Test
-    void invariantsHoldForRandomEvents() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
+    @SeededTest
+    void invariantsHoldForRandomEvents(long seed) {
         Random random = new Random(seed);
         var nodes = new ArrayList<NodeId>();
         for (int i = 0; i < 5; i++) {

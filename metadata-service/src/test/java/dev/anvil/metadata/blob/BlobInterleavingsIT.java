@@ -7,44 +7,44 @@ import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.BlobSimulation.DisabledRule;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.SeededTest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Executes the real transactions of the catalogue in random orders, as the model does: puts, copies, deletions,
  * multipart uploads, reclaims, repairs, sweeps, unreachable drives, and a crash or pause between any two steps.
- * {@code -Danvil.interleavings=N} sets the number of runs, {@code -Danvil.seed=N} repeats one.
+ * {@code -Danvil.interleavings=N} sets the number of runs.
  */
 @RunsIn({Level.CI, Level.MODELS})
 class BlobInterleavingsIT {
     private static final int RUNS = Integer.getInteger("anvil.interleavings", 60);
     private static final int RUNS_UNTIL_NOTICED = 400;
 
-    @Test
-    void referencedShardsAreNeverDeleted() {
-        long seed = Long.getLong("anvil.seed", new Random().nextLong());
-        System.out.println("-Danvil.seed=" + seed);
-        int committed = 0;
-        int completed = 0;
+    @SeededTest
+    void referencedShardsAreNeverDeleted(long first) {
+        AtomicInteger committed = new AtomicInteger();
+        AtomicInteger completed = new AtomicInteger();
         try (RegionalCatalogue catalogue = catalogue()) {
-            for (int run = 0; run < RUNS; run++) {
-                BlobSimulation simulation = new BlobSimulation(catalogue, new Random(seed + run), DisabledRule.NOTHING);
-                assertThat(simulation.run())
-                        .as("-Danvil.seed=%d -Danvil.interleavings=1", seed + run)
-                        .isEmpty();
-                committed += simulation.committed();
-                completed += simulation.completed();
-            }
+            int runs = Seed.simulate(first, RUNS, seed -> {
+                BlobSimulation simulation = new BlobSimulation(catalogue, new Random(seed), DisabledRule.NOTHING);
+                assertThat(simulation.run()).isEmpty();
+                committed.addAndGet(simulation.committed());
+                completed.addAndGet(simulation.completed());
+            });
             catalogue.usage.aggregate();
             Invariants.hold(catalogue);
+            // A single run may happen to commit nothing.
+            if (runs > 1) {
+                assertThat(committed).as("committed blobs").hasValueGreaterThan(runs);
+                assertThat(completed).as("completed uploads").hasValueGreaterThan(runs / 4);
+            }
         }
-        System.out.println(committed + " blobs, " + completed + " completed uploads");
-        assertThat(committed).isGreaterThan(RUNS);
-        assertThat(completed).as("completed uploads").isGreaterThan(RUNS / 4);
     }
 
     /** Without any one of the rules a shard is lost, and this test detects it. */

@@ -24,7 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,6 +42,7 @@ class BucketStoreIT {
     private static final RegionName REGION = new RegionName("here-1");
     private static final TestPostgres DATABASE = TestPostgres.migrated(Schema.GLOBAL);
     private static final JdbcClient JDBC = JdbcClient.create(DATABASE.dataSource());
+    private static final AtomicLong ACCOUNTS = new AtomicLong();
 
     private final FakeRegionalBuckets regional = new FakeRegionalBuckets();
     private final TenantId tenant = newTenant();
@@ -343,7 +344,7 @@ class BucketStoreIT {
                         values (:id, :name, 'Owner', '', encode(sha256(:name::bytea), 'hex'), :account, now())""")
                 .param("id", id.value())
                 .param("name", id.toString())
-                .param("account", "%012d".formatted(ThreadLocalRandom.current().nextLong(1_000_000_000_000L)))
+                .param("account", "%012d".formatted(ACCOUNTS.incrementAndGet()))
                 .update();
         return id;
     }

@@ -12,17 +12,18 @@ import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -73,6 +74,7 @@ class HistoryConcurrencyIT {
     private final HistoryFixture history = new HistoryFixture();
     private final RegionalCatalogue catalogue = history.catalogue;
     private final AtomicLong counter = new AtomicLong(1_000_000);
+    private final Random random = Seed.random();
 
     @AfterEach
     void invariantsHold() {
@@ -336,7 +338,7 @@ class HistoryConcurrencyIT {
     private void write(BucketId bucket) {
         String key = any(KEYS);
         ifKeyExists(() -> {
-            switch (ThreadLocalRandom.current().nextInt(7)) {
+            switch (random.nextInt(7)) {
                 case 0, 1 -> catalogue.put(bucket, key, counter.incrementAndGet());
                 case 2 -> history.putMultipart(bucket, key, counter.incrementAndGet());
                 case 3 -> catalogue.commits.copy(RegionalCatalogue.copy(bucket, any(KEYS), bucket, key));
@@ -385,7 +387,7 @@ class HistoryConcurrencyIT {
         return CompletableFuture.runAsync(action, Thread::startVirtualThread);
     }
 
-    private static <T> T any(List<T> choices) {
-        return choices.get(ThreadLocalRandom.current().nextInt(choices.size()));
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
     }
 }

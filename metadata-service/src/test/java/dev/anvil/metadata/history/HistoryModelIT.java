@@ -12,6 +12,8 @@ import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.SeededTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -32,12 +34,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 
 /**
  * Executes random operations, and compares the present and every remembered past state of all buckets with a model.
  * Restores and merges advance in small steps between the other operations. {@code -Danvil.history.runs=N} sets the
- * number of runs, {@code -Danvil.seed=N} repeats one.
+ * number of runs.
  */
 @RunsIn({Level.CI, Level.MODELS})
 class HistoryModelIT {
@@ -118,14 +119,10 @@ class HistoryModelIT {
     private Random random = new Random(0);
     private long counter;
 
-    @Test
-    void everyStateIsThatOfTheModel() {
-        long first = Long.getLong("anvil.seed", new Random().nextLong());
+    @SeededTest
+    void everyStateIsThatOfTheModel(long first) {
         try (history) {
-            for (int run = 0; run < Integer.getInteger("anvil.history.runs", 4); run++) {
-                System.out.println("HistoryModelIT seed " + (first + run));
-                run(first + run);
-            }
+            Seed.simulate(first, Integer.getInteger("anvil.history.runs", 4), this::run);
         }
     }
 

@@ -29,13 +29,6 @@ public final class HistoryRun {
         this.steps = stepsOfEach;
     }
 
-    /** Returns the configured seed, or a random one. */
-    public static long seed() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("-Danvil.seed=" + seed);
-        return seed;
-    }
-
     /** Runs until all clients have executed all their steps. */
     public void run() throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -4,12 +4,12 @@ import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.SeededTest;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessException;
 
 /**
@@ -20,19 +20,18 @@ import org.springframework.dao.DataAccessException;
 class LinearizabilityIT {
     private static final int STEPS = Integer.getInteger("anvil.linearizability.steps", 60);
 
-    @Test
-    void historyIsLinearizable() throws Exception {
+    @SeededTest
+    void historyIsLinearizable(long seed) throws Exception {
         try (RegionalCatalogue catalogue = new RegionalCatalogue()) {
-            HistoryRun run = on(catalogue, HistoryRun.seed());
+            HistoryRun run = on(catalogue, seed);
             run.run();
             run.requireAnOrder();
             Invariants.hold(catalogue);
         }
     }
 
-    @Test
-    void historyIsLinearizableWithBrokenConnections() throws Exception {
-        long seed = HistoryRun.seed();
+    @SeededTest
+    void historyIsLinearizableWithBrokenConnections(long seed) throws Exception {
         AtomicBoolean done = new AtomicBoolean();
         try (RegionalCatalogue catalogue = new RegionalCatalogue()) {
             HistoryRun run = on(catalogue, seed);

@@ -21,6 +21,8 @@ import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.SeededTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +58,8 @@ class ListingIT {
         CATALOGUE.close();
     }
 
-    @Test
-    void everyPageMatchesAReferenceImplementation() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("ListingIT seed " + seed);
+    @SeededTest
+    void everyPageMatchesAReferenceImplementation(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 5; round++) {
             BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
@@ -102,9 +102,7 @@ class ListingIT {
 
     @Test
     void pagesOfVersionsHaveNoGapsOrDuplicates() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("ListingIT seed " + seed);
-        Random random = new Random(seed);
+        Random random = Seed.random();
         BucketId bucket = CATALOGUE.bucket(Versioning.ENABLED);
         for (int write = 0; write < 120; write++) {
             String key = "k" + random.nextInt(6) + (random.nextBoolean() ? "" : "/" + random.nextInt(3));

@@ -6,6 +6,7 @@ import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ETag;
+import dev.anvil.testkit.Seed;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -24,9 +25,7 @@ class CrcCombinerTest {
     @ParameterizedTest
     @EnumSource(names = {"CRC32", "CRC32C", "CRC64NVME"})
     void combinesTheCrcsOfParts(Checksum.Algorithm algorithm) {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("CrcCombinerTest seed " + seed);
-        Random random = new Random(seed);
+        Random random = Seed.random();
         for (int round = 0; round < 50; round++) {
             byte[] whole = new byte[random.nextInt(5000)];
             random.nextBytes(whole);

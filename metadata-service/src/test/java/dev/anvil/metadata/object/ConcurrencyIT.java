@@ -28,6 +28,7 @@ import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
+import dev.anvil.testkit.SeededTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -47,10 +48,8 @@ class ConcurrencyIT {
     private static final int KEYS = 4;
     private static final long PART_BYTES = 5 << 20;
 
-    @Test
-    void randomConcurrentOperationsKeepTheInvariants() throws Exception {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("ConcurrencyIT seed " + seed);
+    @SeededTest
+    void randomConcurrentOperationsKeepTheInvariants(long seed) throws Exception {
         try (RegionalCatalogue catalogue = new RegionalCatalogue()) {
             List<BucketId> buckets = List.of(
                     catalogue.bucket(Versioning.OFF),

@@ -11,11 +11,11 @@ import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.testkit.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -72,9 +72,7 @@ class SharedBlobsIT {
     }
 
     private void forAllCopies(Function<String, ?> change) throws Exception {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("SharedBlobsIT seed " + seed);
-        Collections.shuffle(copies, new Random(seed));
+        Collections.shuffle(copies, Seed.random());
         long begun = System.nanoTime();
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Future<Object> changed : clients.invokeAll(copies.stream()

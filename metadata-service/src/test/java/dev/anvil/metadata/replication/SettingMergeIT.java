@@ -19,6 +19,7 @@ import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.testkit.SeededTest;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -51,9 +52,8 @@ final class SettingMergeIT {
         CATALOGUE.close();
     }
 
-    @Test
-    void sitesAgreeWhateverTheOrderOfArrival() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
+    @SeededTest
+    void sitesAgreeWhateverTheOrderOfArrival(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 40; round++) {
             VersionId replicated = RegionalCatalogue.versionId();

@@ -30,6 +30,7 @@ import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.testkit.Seed;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -39,7 +40,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -238,8 +238,7 @@ final class VersionReplicationQueueIT {
                 .map(i -> new ReplicaSourceVersion(VersionId.create(start.plusMillis(i)), start.plusMillis(i), false))
                 .toList());
         List<ReplicaSourceVersion> arrivals = new ArrayList<>(originals);
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        Collections.shuffle(arrivals, new Random(seed));
+        Collections.shuffle(arrivals, Seed.random());
         for (ReplicaSourceVersion original : arrivals) {
             if (originals.indexOf(original) % 5 == 3) {
                 CATALOGUE.deletions.delete(
@@ -258,7 +257,7 @@ final class VersionReplicationQueueIT {
                         row.getObject("modified", OffsetDateTime.class).toInstant(),
                         false))
                 .list();
-        assertThat(stored).as("seed %d", seed).isEqualTo(originals);
+        assertThat(stored).isEqualTo(originals);
         assertThat(lease()).isEmpty();
     }
 

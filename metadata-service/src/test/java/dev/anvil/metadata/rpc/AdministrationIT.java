@@ -54,6 +54,8 @@ import dev.anvil.metadata.v1.UpdateTenantRequest;
 import dev.anvil.metadata.v1.UsageCatalogueGrpc;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -225,6 +227,7 @@ class AdministrationIT {
     }
 
     @Test
+    @RunsIn(Level.CI)
     void lastAdministratorCannotBeRemoved() {
         try (RunningService fresh = RunningService.start(TestPostgres.empty(), TestPostgres.empty())) {
             var freshApps = AppCatalogueGrpc.newBlockingStub(fresh.channel());
@@ -269,6 +272,7 @@ class AdministrationIT {
     }
 
     @Test
+    @RunsIn(Level.CI)
     void keyRotationReencryptsSecrets() {
         TestPostgres global = TestPostgres.empty();
         TestPostgres regional = TestPostgres.empty();

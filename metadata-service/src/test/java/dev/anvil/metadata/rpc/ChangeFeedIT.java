@@ -15,6 +15,8 @@ import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
 import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.WatchChangesRequest;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Two replicas on the same databases. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@RunsIn(Level.CI)
 class ChangeFeedIT {
     private static final Change EVERYTHING =
             Change.newBuilder().setEverything(true).build();

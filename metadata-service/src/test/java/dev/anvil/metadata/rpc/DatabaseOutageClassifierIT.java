@@ -8,6 +8,8 @@ import dev.anvil.metadata.v1.ListRegionsRequest;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@RunsIn(Level.CI)
 class DatabaseOutageClassifierIT {
     private static final Duration FAST = Duration.ofSeconds(8);
 

@@ -8,9 +8,12 @@ import dev.anvil.metadata.v1.AdminRole;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.Credential;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+@RunsIn(Level.CI)
 class FirstAdminCreatorIT {
     private final TestPostgres global = TestPostgres.empty();
     private final TestPostgres regional = TestPostgres.empty();

@@ -9,6 +9,7 @@ import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.DescribeCatalogueRequest;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ class KilledProcessesIT {
 
     @Test
     void historyIsLinearizableWithKilledProcesses() throws Exception {
-        long seed = HistoryRun.seed();
+        long seed = Seed.value();
         try (KillablePostgres postgres = new KillablePostgres(folder.resolve("postgres"));
                 ServiceProcess service = new ServiceProcess(
                         postgres.create("global"), postgres.create("regional"), folder.resolve("service.log"));

@@ -15,6 +15,8 @@ import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.UploadCatalogueGrpc;
 import dev.anvil.metadata.v1.UsageCatalogueGrpc;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Any request is served or refused. INTERNAL would mean a bug in the service. */
+@RunsIn(Level.CI)
 class MalformedRequestsIT {
     private static final int REQUESTS = 25;
     private static final int MOST_NESTED = 4;

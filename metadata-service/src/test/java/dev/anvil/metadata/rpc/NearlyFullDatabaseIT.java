@@ -23,11 +23,14 @@ import dev.anvil.metadata.v1.UpdateObjectRequest;
 import dev.anvil.metadata.v1.UploadCatalogueGrpc;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.time.Instant;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
+@RunsIn(Level.CI)
 class NearlyFullDatabaseIT {
     private final TestPostgres regional = TestPostgres.empty();
 

@@ -14,9 +14,12 @@ import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.model.VersionId;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
+@RunsIn(Level.CI)
 class RestoredRegionIT {
     @Test
     void firstWriteAfterARestoreOfTheRegionKeepsVersions() {

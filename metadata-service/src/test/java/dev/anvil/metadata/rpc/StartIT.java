@@ -12,12 +12,15 @@ import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Failures that prevent the start, and their messages. */
+@RunsIn(Level.CI)
 class StartIT {
     private final TestPostgres global = TestPostgres.empty();
     private final TestPostgres regional = TestPostgres.empty();

@@ -7,12 +7,12 @@ import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.ServedDatabase;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.task.TaskType;
+import dev.anvil.testkit.Seed;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,7 +47,7 @@ class TaskCostIT {
     private static final TaskQueue QUEUE = new TaskQueue(
             ROWS,
             TRANSACTIONS,
-            new TaskBackoff(Duration.ofSeconds(1), Duration.ofSeconds(2), RandomGenerator.getDefault()),
+            new TaskBackoff(Duration.ofSeconds(1), Duration.ofSeconds(2), Seed.random()),
             3,
             new WakeupSignal(),
             Optional.empty());

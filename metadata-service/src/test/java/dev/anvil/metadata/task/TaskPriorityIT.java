@@ -9,13 +9,13 @@ import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.task.TaskType;
+import dev.anvil.testkit.Seed;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class TaskPriorityIT {
         queue = new TaskQueue(
                 rows,
                 new TransactionTemplate(new JdbcTransactionManager(pool)),
-                new TaskBackoff(Duration.ofSeconds(1), Duration.ofSeconds(2), RandomGenerator.getDefault()),
+                new TaskBackoff(Duration.ofSeconds(1), Duration.ofSeconds(2), Seed.random()),
                 3,
                 new WakeupSignal(),
                 Optional.empty());

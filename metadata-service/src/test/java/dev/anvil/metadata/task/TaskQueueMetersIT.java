@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
+import dev.anvil.testkit.Seed;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -42,7 +42,7 @@ class TaskQueueMetersIT {
         TaskQueue queue = new TaskQueue(
                 new TaskRows(JdbcClient.create(global)),
                 transactions(global),
-                new TaskBackoff(Duration.ofSeconds(1), Duration.ofSeconds(2), RandomGenerator.getDefault()),
+                new TaskBackoff(Duration.ofSeconds(1), Duration.ofSeconds(2), Seed.random()),
                 3,
                 new WakeupSignal(),
                 Optional.of(new OutboxReader(JdbcClient.create(regional), transactions(regional))));

@@ -10,6 +10,7 @@ import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.model.RegionName;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -43,7 +43,7 @@ class TaskQueueSpeedIT {
             TaskQueue queue = new TaskQueue(
                     new TaskRows(jdbc),
                     new TransactionTemplate(new JdbcTransactionManager(pool)),
-                    new TaskBackoff(Duration.ofSeconds(1), Duration.ofSeconds(2), RandomGenerator.getDefault()),
+                    new TaskBackoff(Duration.ofSeconds(1), Duration.ofSeconds(2), Seed.random()),
                     3,
                     new WakeupSignal(),
                     Optional.empty());

@@ -7,6 +7,8 @@ import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.SeededTest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -21,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
 
 /**
  * Writes, seals, deletes, compacts and loses power, thousands of times. Afterwards an acknowledged shard is complete, a
@@ -44,31 +45,18 @@ class CrashSimulationTest {
             Long.MAX_VALUE / 2_000_000_000L,
             Duration.ofSeconds(1));
 
-    @Test
-    void acknowledgedOperationsSurviveCrashes() throws Exception {
-        simulate(RUNS, 0);
+    @SeededTest
+    void acknowledgedOperationsSurviveCrashes(long first) {
+        Seed.simulate(first, RUNS, seed -> new Simulation(seed, 0).run());
     }
 
     /**
      * A corrupt record is reported as missing. It is never returned as something else and almost never lost without a
      * report.
      */
-    @Test
-    void flippedBitsAreDetected() throws Exception {
-        simulate(RUNS / 4, 3);
-    }
-
-    private static void simulate(int runs, int flips) throws Exception {
-        long first = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println(runs + " runs of " + ROUNDS_PER_RUN + " crashes from -Danvil.seed=" + first);
-        for (int run = 0; run < runs; run++) {
-            long seed = first + run;
-            try {
-                new Simulation(seed, flips).run();
-            } catch (Throwable e) {
-                throw new AssertionError("seed " + seed + " (repeat with -Danvil.seed=" + seed + ")", e);
-            }
-        }
+    @SeededTest
+    void flippedBitsAreDetected(long first) {
+        Seed.simulate(first, RUNS / 4, seed -> new Simulation(seed, 3).run());
     }
 
     private enum Fate {

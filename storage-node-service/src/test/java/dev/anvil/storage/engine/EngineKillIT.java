@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
-import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -45,14 +46,14 @@ class EngineKillIT {
         Superblock superblock = Superblock.create(NodeId.create());
         new SuperblockStore(disk).write(superblock);
         for (int kill = 0; kill < KILLS; kill++) {
-            runAndKill();
+            runAndKill(Seed.value() + kill);
             try (Drive drive = Drive.open(
                     disk,
                     superblock,
                     EngineProcess.SETTINGS,
                     ScrubSettings.DEFAULTS,
                     InstantSource.system(),
-                    new SplittableRandom())) {
+                    new SplittableRandom(Seed.value()))) {
                 check(drive);
             }
         }
@@ -60,14 +61,15 @@ class EngineKillIT {
         assertThat(deleted).isNotEmpty();
     }
 
-    private void runAndKill() throws IOException, InterruptedException {
+    private void runAndKill(long seed) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",
                         "-cp",
                         System.getProperty("java.class.path"),
                         EngineProcess.class.getName(),
-                        folder.toString())
+                        folder.toString(),
+                        Long.toString(seed))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (BufferedReader lines =

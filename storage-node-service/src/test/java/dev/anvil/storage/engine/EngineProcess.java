@@ -33,16 +33,17 @@ final class EngineProcess {
         FileSystemDriveDirectory disk = new FileSystemDriveDirectory(
                 Path.of(args[0]), DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
         Superblock superblock = new SuperblockStore(disk).read().orElseThrow();
-        Drive drive = Drive.open(
-                disk, superblock, SETTINGS, ScrubSettings.DEFAULTS, InstantSource.system(), new SplittableRandom());
+        SplittableRandom random = new SplittableRandom(Long.parseLong(args[1]));
+        Drive drive =
+                Drive.open(disk, superblock, SETTINGS, ScrubSettings.DEFAULTS, InstantSource.system(), random.split());
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.US_ASCII);
         for (int i = 0; i < WRITERS; i++) {
-            Thread.ofPlatform().start(() -> write(drive, out));
+            SplittableRandom ofWriter = random.split();
+            Thread.ofPlatform().start(() -> write(drive, ofWriter, out));
         }
     }
 
-    private static void write(Drive drive, PrintStream out) {
-        SplittableRandom random = new SplittableRandom();
+    private static void write(Drive drive, SplittableRandom random, PrintStream out) {
         Deque<ShardId> mine = new ArrayDeque<>();
         while (true) {
             ShardId id = ShardId.create(Instant.now());

@@ -12,6 +12,8 @@ import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A drive on a small file system, which becomes full and read-only. Requires permission to mount it. */
 @Timeout(60)
+@RunsIn(Level.CI)
 class RealDiskIT {
     private static final int UNIT = 100_000;
     private static final DriveSettings SETTINGS = new DriveSettings(

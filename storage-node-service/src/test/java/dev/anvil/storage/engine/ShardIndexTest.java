@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.segment.RecordLocation;
+import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.SeededTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,9 +18,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class ShardIndexTest {
-    @Test
-    void behavesLikeAMap() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
+    @SeededTest
+    void behavesLikeAMap(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Shards shards = new Shards(random);
         ShardIndex index = new ShardIndex();
@@ -59,8 +60,7 @@ class ShardIndexTest {
     /** A scan of millions of shards must not block reads and writes until it ends. */
     @Test
     void indexMayChangeDuringAListing() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(Seed.value());
         Shards shards = new Shards(random);
         List<ShardId> changing = new ArrayList<>();
         AtomicReference<Runnable> change = new AtomicReference<>(() -> {});
@@ -94,7 +94,7 @@ class ShardIndexTest {
             }
         });
         List<ShardId> listed = paged(index).stream().filter(kept::contains).toList();
-        assertThat(listed).as("seed %s", seed).isEqualTo(List.copyOf(kept));
+        assertThat(listed).isEqualTo(List.copyOf(kept));
         assertThat(pauses).hasPositiveValue();
     }
 

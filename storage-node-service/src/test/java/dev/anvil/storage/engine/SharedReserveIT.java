@@ -11,6 +11,8 @@ import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Six drives on one small file system share its reserve. Requires permission to mount it. */
 @Timeout(60)
+@RunsIn(Level.CI)
 class SharedReserveIT {
     private static final int DRIVES = 6;
     private static final int UNIT = 50_000;

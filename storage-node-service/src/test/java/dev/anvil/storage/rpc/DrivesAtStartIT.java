@@ -11,6 +11,8 @@ import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.v1.DriveState;
 import dev.anvil.storage.v1.DriveStatus;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The drives that a node opens and reports at its start, if some are in use, belong to another catalogue, or are
  * missing.
  */
+@RunsIn(Level.CI)
 class DrivesAtStartIT {
     @TempDir
     Path root;

@@ -8,6 +8,8 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.v1.DescribeDrivesRequest;
 import dev.anvil.storage.v1.ShardServiceGrpc;
 import dev.anvil.storage.v1.WriteAnswer;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.ManagedChannel;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +24,7 @@ import org.springframework.boot.availability.ReadinessState;
 
 /** Stops a node while gateways have open streams to it. */
 @Timeout(60)
+@RunsIn(Level.CI)
 class NodeShutdownIT {
     /** Much shorter than the grace period of the server. */
     private static final Duration QUICK = Duration.ofSeconds(10);

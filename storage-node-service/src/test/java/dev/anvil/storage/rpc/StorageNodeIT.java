@@ -24,6 +24,8 @@ import dev.anvil.storage.v1.ShardFailure;
 import dev.anvil.storage.v1.ShardServiceGrpc;
 import dev.anvil.storage.v1.ShardUnit;
 import dev.anvil.storage.v1.WriteAnswer;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -43,6 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@RunsIn(Level.CI)
 class StorageNodeIT {
     private final SplittableRandom random = new SplittableRandom(1);
 

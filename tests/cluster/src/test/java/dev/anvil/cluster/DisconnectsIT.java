@@ -6,6 +6,7 @@ import dev.anvil.client.GatewayConnection;
 import dev.anvil.cluster.peer.DriveStates;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,8 +54,7 @@ class DisconnectsIT {
 
     @Test
     void interruptedUploadsLeaveNothingBehind() throws Exception {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("disconnects by -Danvil.seed=" + seed);
+        long seed = Seed.value();
         Path data = folder.resolve("data");
         try (AllInOne suite = AllInOne.up(
                         data, Map.of("ANVIL_STORAGE_SEGMENT_SIZE", "1MB", "ANVIL_STORAGE_OPEN_SHARD_LIMIT", "10s"));

@@ -7,6 +7,7 @@ import dev.anvil.client.TaskCounts;
 import dev.anvil.cluster.peer.DriveStates;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -88,9 +89,7 @@ class FaultyDrivesIT {
     private static DriveStates states;
 
     private static SplittableRandom random() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("faults by -Danvil.seed=" + seed);
-        return new SplittableRandom(seed);
+        return new SplittableRandom(Seed.value());
     }
 
     @BeforeAll

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -170,8 +171,7 @@ class GrowingClusterIT {
     @Test
     @Order(5)
     void randomInputDoesNotAffectANode() throws Exception {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("hostile traffic by -Danvil.seed=" + seed);
+        long seed = Seed.value();
         Footprint before = first.footprint();
         long begun = System.nanoTime();
         long end = begun

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -109,15 +109,13 @@ class LostDrivesIT {
     }
 
     private static List<List<Integer>> somePairs() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("pairs of lost drives by -Danvil.seed=" + seed);
         List<List<Integer>> pairs = new ArrayList<>();
         for (int first = 1; first <= DRIVES; first++) {
             for (int second = first + 1; second <= DRIVES; second++) {
                 pairs.add(List.of(first, second));
             }
         }
-        Collections.shuffle(pairs, new Random(seed));
+        Collections.shuffle(pairs, Seed.random());
         return pairs.subList(0, Integer.getInteger("anvil.lost-pairs", 1));
     }
 

@@ -9,6 +9,7 @@ import dev.anvil.gateway.s3.ResourceLevel;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -53,7 +54,7 @@ class RandomChangesIT {
     /** Both tests use it, with buckets of their own. */
     private static Site first;
 
-    private Random random = new Random();
+    private Random random = Seed.random();
 
     /** A site at the same address after each start. */
     private static final class Site implements AutoCloseable {
@@ -235,7 +236,7 @@ class RandomChangesIT {
 
     private void repeat(Round round) {
         Instant end = Instant.now().plus(TIME);
-        long seed = Long.getLong("anvil.seed", System.nanoTime() & 0xFFFFFFFFL);
+        long seed = Seed.value();
         do {
             System.out.println("random changes with -Danvil.seed=" + seed);
             random = new Random(seed);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +17,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -154,11 +154,9 @@ class SixNodesIT {
     @Test
     @Order(4)
     void nodesRestartInAnyOrder() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("order by -Danvil.seed=" + seed);
         nodes.parallelStream().forEach(ClusterNode::close);
         List<ClusterNode> order = new ArrayList<>(nodes);
-        Collections.shuffle(order, new Random(seed));
+        Collections.shuffle(order, Seed.random());
         order.forEach(ClusterNode::launch);
         order.forEach(ClusterNode::awaitReady);
         awaitEverywhere("all nodes are up again", ALL_UP, nodes, Map.of("up", 6L));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code install.sh} against a server with small releases. */
+@RunsIn(Level.CI)
 class InstallScriptTest {
     private static final Path SCRIPT = DeployFolder.root().resolve("release/install.sh");
 

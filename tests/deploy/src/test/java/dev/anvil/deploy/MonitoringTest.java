@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -91,6 +93,7 @@ class MonitoringTest {
     }
 
     @Test
+    @RunsIn(Level.CI)
     void alertsFireUnderTheirConditions() throws Exception {
         assumeTrue(isInstalled("promtool"), "promtool is not installed (Debian: apt install prometheus)");
         promtool("check", "config", "prometheus.yml");

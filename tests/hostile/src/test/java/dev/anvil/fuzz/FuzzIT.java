@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @RunsIn(Level.ATTACKS)
 class FuzzIT {
     private static final long SECONDS = Long.getLong("anvil.fuzz.seconds", 0);
-    private static final long SEED = Long.getLong("anvil.seed", System.nanoTime() & 0x7fff_ffff);
+    private static final long SEED = Seed.value();
     private static final int MAX_INPUT_BYTES = 8_192;
     private static final int MAX_SECONDS_PER_INPUT = 60;
 

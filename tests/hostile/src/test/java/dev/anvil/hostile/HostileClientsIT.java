@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +33,7 @@ class HostileClientsIT {
     private static final Set<String> ONLY =
             Set.of(System.getProperty("anvil.hostile.scenario", "").split(","));
 
-    private static final long SEED = Long.getLong("anvil.seed", System.nanoTime());
+    private static final long SEED = Seed.value();
 
     private static final Duration ATTACK = Duration.ofSeconds(Long.getLong("anvil.hostile.seconds", 90))
             .dividedBy(scenarios().count());

@@ -2,10 +2,11 @@ package dev.anvil.console.preview.parquet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.console.preview.Preview.Table;
 import dev.anvil.console.preview.Preview;
+import dev.anvil.console.preview.Preview.Table;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -103,7 +104,7 @@ class ParquetPreviewTest {
         assertThat(read("no Parquet at all".getBytes(java.nio.charset.StandardCharsets.UTF_8)))
                 .isNull();
         byte[] file = file("zstd.parquet");
-        Random random = new Random(28);
+        Random random = Seed.random();
         for (int run = 0; run < 20_000; run++) {
             byte[] damaged = file.clone();
             for (int i = 0; i < 3; i++) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.testkit.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
@@ -40,7 +41,7 @@ class FormReaderTest {
 
     @Test
     void readsFilesOfAnyBytesInPiecesOfAnySize() throws IOException {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
+        long seed = Seed.value();
         Random random = new Random(seed);
         byte[] lookalikes = "\r\n--xyx\r\n--xy--\r\r\n--x\n--xyz".getBytes(StandardCharsets.US_ASCII);
         for (int round = 0; round < 60; round++) {

@@ -8,8 +8,8 @@ import dev.anvil.gateway.memory.Reply;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.model.BucketName;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.testkit.Seed;
 import java.util.Arrays;
-import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,13 +82,10 @@ final class PutAndGetTest {
 
     @Test
     void readsLargeObjectsAndRanges() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
         byte[] bytes = new byte[3_500_000];
-        new Random(seed).nextBytes(bytes);
+        Seed.random().nextBytes(bytes);
         gateway.send("PUT", "/photos/big", bytes);
-        assertThat(gateway.send("GET", "/photos/big").bytes())
-                .as("seed " + seed)
-                .isEqualTo(bytes);
+        assertThat(gateway.send("GET", "/photos/big").bytes()).isEqualTo(bytes);
 
         Reply range = gateway.send("GET", "/photos/big", "range", "bytes=1048570-1048589");
         assertThat(range.status()).isEqualTo(206);

@@ -28,6 +28,8 @@ import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.Context;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -58,6 +60,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
+@RunsIn(Level.CI)
 final class GrpcDrivesClientIT {
     private static final RedundancyScheme FOUR_TWO = new RedundancyScheme(4, 2);
     private static final int MEBIBYTE = 1 << 20;

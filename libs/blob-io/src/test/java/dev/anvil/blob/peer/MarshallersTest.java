@@ -16,6 +16,7 @@ import dev.anvil.storage.v1.Seal;
 import dev.anvil.storage.v1.ShardUnit;
 import dev.anvil.storage.v1.Unit;
 import dev.anvil.storage.v1.WriteFrame;
+import dev.anvil.testkit.Seed;
 import io.grpc.Detachable;
 import io.grpc.Drainable;
 import io.grpc.HasByteBuffer;
@@ -43,9 +44,7 @@ final class MarshallersTest {
 
     @Test
     void framesAreEncodedAsProtobuf() throws IOException {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = Seed.random();
         for (int i = 0; i < 500; i++) {
             byte[] array = new byte[random.nextInt(400_000)];
             random.nextBytes(array);
@@ -63,7 +62,7 @@ final class MarshallersTest {
             };
             OutgoingShardWriteFrame frame =
                     new OutgoingShardWriteFrame(random.nextBoolean() ? opening() : null, SHARD, unit, end);
-            assertThat(WriteFrame.parseFrom(drained(frame))).as("seed %d", seed).isEqualTo(expected(frame));
+            assertThat(WriteFrame.parseFrom(drained(frame))).isEqualTo(expected(frame));
             assertThat(WriteFrame.parseFrom(frames.stream(frame).readAllBytes()))
                     .isEqualTo(expected(frame));
         }
@@ -111,9 +110,7 @@ final class MarshallersTest {
 
     @Test
     void unitsAreDecodedFromProtobuf() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = Seed.random();
         for (int i = 0; i < 500; i++) {
             byte[] data = new byte[random.nextInt(300_000)];
             random.nextBytes(data);
@@ -135,7 +132,7 @@ final class MarshallersTest {
                             .build())
                     .build();
             IncomingShardUnit unit = units.parse(new ByteArrayInputStream(message.toByteArray()));
-            assertThat(unit.stripe()).as("seed %d", seed).isEqualTo(message.getStripe());
+            assertThat(unit.stripe()).isEqualTo(message.getStripe());
             assertThat(unit.bytes().view()).isEqualTo(ByteBuffer.wrap(data));
             assertThat(unit.isIntact()).isTrue();
             if (data.length > 0) {

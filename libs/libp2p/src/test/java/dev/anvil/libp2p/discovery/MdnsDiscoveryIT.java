@@ -4,12 +4,15 @@ import dev.anvil.libp2p.TestHosts;
 import dev.anvil.libp2p.Waiting;
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.host.Host;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
+@RunsIn(Level.CI)
 final class MdnsDiscoveryIT {
     @Test
     void hostsDiscoverEachOther() throws Exception {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.hostkey.HostKey;
+import dev.anvil.testkit.Seed;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -41,9 +42,7 @@ final class TxtRecordCodecTest {
 
     @Test
     void ignoresInvalidRecords() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = Seed.random();
         for (int i = 0; i < 1000; i++) {
             byte[] garbage = new byte[random.nextInt(300)];
             random.nextBytes(garbage);

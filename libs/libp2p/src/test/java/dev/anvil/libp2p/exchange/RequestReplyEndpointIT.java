@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.libp2p.TestHosts;
 import dev.anvil.libp2p.host.Host;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+@RunsIn(Level.CI)
 final class RequestReplyEndpointIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_BYTES = 100_000;

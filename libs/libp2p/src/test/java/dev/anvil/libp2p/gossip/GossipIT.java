@@ -11,6 +11,9 @@ import dev.anvil.libp2p.wire.FrameEncoder;
 import dev.anvil.libp2p.wire.pb.PublishedMessage;
 import dev.anvil.libp2p.wire.pb.Rpc;
 import dev.anvil.libp2p.wire.pb.SubscriptionMessage;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.quic.QuicStreamChannel;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@RunsIn(Level.CI)
 final class GossipIT {
     private static final Topic TOPIC = new Topic("anvil-cluster");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -188,9 +192,7 @@ final class GossipIT {
 
     @Test
     void malformedFramesCloseTheStreamAndFinallyTheConnection() throws Exception {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = Seed.random();
         Node node = node();
         Host attacker = hosts.start();
         int streams = 0;

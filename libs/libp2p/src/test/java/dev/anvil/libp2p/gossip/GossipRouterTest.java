@@ -16,6 +16,7 @@ import dev.anvil.libp2p.wire.pb.Rpc;
 import dev.anvil.libp2p.wire.pb.SubscriptionMessage;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 final class GossipRouterTest {
     private static final byte[] TEXT = "text".getBytes(StandardCharsets.UTF_8);
 
-    private final Network network = new Network(System.nanoTime());
+    private final Network network = new Network(Seed.value());
 
     private static Rpc control(ControlMessage.Builder control) {
         return Rpc.newBuilder().setControl(control).build();

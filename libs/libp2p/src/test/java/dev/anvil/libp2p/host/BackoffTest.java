@@ -2,8 +2,8 @@ package dev.anvil.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Seed;
 import java.time.Duration;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class BackoffTest {
@@ -12,9 +12,7 @@ final class BackoffTest {
 
     @Test
     void pausesDoubleUpToTheMaximumWithJitter() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Backoff backoff = new Backoff(SETTINGS, new Random(seed));
+        Backoff backoff = new Backoff(SETTINGS, Seed.random());
         for (long expected : new long[] {100, 200, 400, 800, 1600, 2000, 2000}) {
             assertThat(backoff.next().toMillis()).isBetween(expected / 2, expected * 3 / 2);
         }

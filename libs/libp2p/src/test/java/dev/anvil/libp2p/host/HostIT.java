@@ -15,6 +15,9 @@ import dev.anvil.libp2p.ping.Ping;
 import dev.anvil.libp2p.transport.Connection;
 import dev.anvil.libp2p.transport.QuicLimits;
 import dev.anvil.libp2p.wire.pb.IdentifyMessage;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -32,6 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@RunsIn(Level.CI)
 final class HostIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -275,9 +279,7 @@ final class HostIT {
 
     @Test
     void ignoresInvalidDatagrams() throws Exception {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = Seed.random();
         Host server = hosts.start();
         InetSocketAddress target =
                 new InetSocketAddress("127.0.0.1", TestHosts.address(server).port());

@@ -2,6 +2,7 @@ package dev.anvil.libp2p.hostkey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Random;
@@ -20,9 +21,7 @@ final class Base58Test {
 
     @Test
     void encodingIsReversible() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = Seed.random();
         for (int i = 0; i < 500; i++) {
             byte[] bytes = new byte[random.nextInt(40)];
             random.nextBytes(bytes);

@@ -3,6 +3,7 @@ package dev.anvil.libp2p.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.testkit.Seed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -49,9 +50,7 @@ final class VarintTest {
 
     @Test
     void encodingIsReversible() {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = Seed.random();
         for (int i = 0; i < 10_000; i++) {
             long value = random.nextLong() >>> random.nextInt(1, 64);
             ByteBuf buffer = Unpooled.buffer();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@RunsIn(Level.CI)
 class ReconnectBackoffLimiterIT {
     private static final int FAILED_DIALS = 4;
     private static final Duration SOON = Duration.ofSeconds(1);

@@ -12,6 +12,8 @@ import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -38,6 +40,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 
+@RunsIn(Level.CI)
 class ClusterTlsIT {
     private static final String SECRET = "0123456789abcdef0123456789abcdef";
 

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -33,8 +36,7 @@ class FileSystemDriveDirectoryTest {
     @ParameterizedTest
     @CsvSource({"true, 0", "false, 0", "true, 20000001", "false, 20000001"})
     void appendedDataIsReadable(boolean pastTheCache, int bytesOfEarlier) throws IOException {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
+        long seed = Seed.value();
         SplittableRandom random = new SplittableRandom(seed);
         byte[] expected = new byte[48 << 20];
         int end = 0;
@@ -98,6 +100,7 @@ class FileSystemDriveDirectoryTest {
 
     /** Otherwise each of the small writes that follow would wait until the drive has read its page. */
     @Test
+    @RunsIn(Level.CI)
     void overwritesWithoutReadingFirst() throws Exception {
         FileSystemDriveDirectory disk =
                 new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
@@ -124,6 +127,7 @@ class FileSystemDriveDirectoryTest {
     }
 
     @Test
+    @RunsIn(Level.CI)
     void allocatedFileHasItsSpaceBeforeItIsWritten() throws Exception {
         FileSystemDriveDirectory disk =
                 new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
@@ -135,6 +139,7 @@ class FileSystemDriveDirectoryTest {
 
     /** The caller then uses a file that grows. */
     @Test
+    @RunsIn(Level.CI)
     void fileThatIsLargerThanTheFileSystemIsNotCreated() throws Exception {
         FileSystemDriveDirectory disk =
                 new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
@@ -171,6 +176,7 @@ class FileSystemDriveDirectoryTest {
     }
 
     @Test
+    @RunsIn(Level.CI)
     void largeWritesBypassThePageCache() throws Exception {
         Path file = folder.resolve("file");
         Files.createFile(file);
@@ -183,6 +189,7 @@ class FileSystemDriveDirectoryTest {
 
     /** Otherwise each of the small writes that follow would wait until the drive has read its page. */
     @Test
+    @RunsIn(Level.CI)
     void preallocatedPagesStayInThePageCache() throws Exception {
         try (DriveFile file = new FileSystemDriveDirectory(
                         folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace())

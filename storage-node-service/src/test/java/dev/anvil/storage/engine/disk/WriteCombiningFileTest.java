@@ -3,6 +3,7 @@ package dev.anvil.storage.engine.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -47,8 +48,7 @@ class WriteCombiningFileTest {
     /** The last block is rewritten several times while concurrent readers read data that was already synced. */
     @Test
     void syncedDataIsVisibleToAllReaders() throws Exception {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
+        long seed = Seed.value();
         byte[] expected = new byte[ROOM + (1 << 20)];
         new SplittableRandom(seed).nextBytes(expected);
         AtomicInteger appended = new AtomicInteger();
@@ -102,9 +102,7 @@ class WriteCombiningFileTest {
     /** The zeros are for the small writes that follow. Data in the same block may already be acknowledged. */
     @Test
     void zerosAheadLeaveDataIntact() throws IOException {
-        long seed = Long.getLong("anvil.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(Seed.value());
         byte[] expected = new byte[ROOM];
         random.nextBytes(expected);
         int end = 0;

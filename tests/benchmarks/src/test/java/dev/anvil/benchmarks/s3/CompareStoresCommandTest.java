@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
+@RunsIn(Level.CI)
 class CompareStoresCommandTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -91,7 +92,6 @@ class CompareStoresCommandTest {
                         "--duration=1s");
     }
 
-    @RunsIn(Level.CI)
     @Test
     void printsRatesAndRatiosOfAllStores() throws IOException {
         assertThat(compare("", instance("ours"), instance("another"))).isZero();
@@ -105,7 +105,6 @@ class CompareStoresCommandTest {
         assertThat(folder).isDirectoryNotContaining("glob:**/anvil-bench-*");
     }
 
-    @RunsIn(Level.CI)
     @Test
     void aStoreWithSlowPutsListsAsManyKeysAsOthers() throws IOException {
         // With 32 clients, at most 1,600 puts fit into the second.
