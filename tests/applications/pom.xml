@@ -11,6 +11,15 @@
   <artifactId>application-tests</artifactId>
   <description>Tests with real programs that use S3</description>
 
+  <dependencies>
+    <!-- The tests start its jar, so it must be built first. -->
+    <dependency>
+      <groupId>dev.anvil</groupId>
+      <artifactId>standalone</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
   <build>
     <plugins>
       <plugin>

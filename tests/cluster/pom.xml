@@ -11,11 +11,6 @@
   <artifactId>cluster-tests</artifactId>
   <description>Tests with real processes, real clients and faults</description>
 
-  <properties>
-    <!-- Test clusters run for half a minute. Without the C2 compiler a start needs half the CPU time. -->
-    <anvil.suite.jvm>-XX:TieredStopAtLevel=1</anvil.suite.jvm>
-  </properties>
-
   <dependencies>
     <!-- The tests start the jars of these modules as processes, so the modules must be built first. -->
     <dependency>
@@ -56,20 +51,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <environmentVariables>
-            <!-- The training run takes a minute, which does not pay off for a few starts. -->
-            <ANVIL_TRAINING_RUN>false</ANVIL_TRAINING_RUN>
-            <ANVIL_JAVA_OPTS>${anvil.suite.jvm}</ANVIL_JAVA_OPTS>
-          </environmentVariables>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -27,5 +27,16 @@
       <artifactId>awaitility</artifactId>
       <scope>compile</scope>
     </dependency>
+    <!-- For Suite. Only modules that start instances need them. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>url-connection-client</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 </project>

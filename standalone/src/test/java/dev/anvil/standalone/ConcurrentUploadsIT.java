@@ -10,15 +10,16 @@ import dev.anvil.api.v1.ObjectServiceGrpc;
 import dev.anvil.api.v1.ObjectServiceGrpc.ObjectServiceStub;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.api.v1.PutObjectResponse;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.SharedInstance;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +36,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** More uploads at once than a process with {@code -Xmx512m} has memory for, by S3 and by gRPC. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@ExtendWith(SharedUp.class)
+@ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
 class ConcurrentUploadsIT {
     private static final String BUCKET = "crowded";
@@ -45,8 +46,8 @@ class ConcurrentUploadsIT {
             List.of(ByteString.copyFrom(new byte[4 << 20]), ByteString.copyFrom(new byte[1 << 20]));
 
     @Test
-    void uploadsAreStoredOrRefusedWithSlowDown(Up up) throws Exception {
-        try (S3Client s3 = up.s3();
+    void uploadsAreStoredOrRefusedWithSlowDown(Instance up) throws Exception {
+        try (S3Client s3 = up.client();
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var ignored = s3.createBucket(create -> create.bucket(BUCKET));
             ManagedChannel[] channels = new ManagedChannel[UPLOADS];
@@ -72,7 +73,7 @@ class ConcurrentUploadsIT {
                 assertThat(stored).isPositive();
                 assertThat(put(s3, "afterwards", new byte[10])).isEqualTo(200);
                 // An exhausted buffer pool breaks connections, which clients cannot tell from a restart.
-                assertThat(Files.readString(up.folder().log())).doesNotContain("OutOf");
+                assertThat(up.log()).doesNotContain("OutOf");
             } finally {
                 for (ManagedChannel channel : channels) {
                     if (channel != null) {
@@ -119,19 +120,19 @@ class ConcurrentUploadsIT {
         return status;
     }
 
-    private static ManagedChannel channel(Up up) throws Exception {
-        return NettyChannelBuilder.forTarget(up.env("ANVIL_ENDPOINT").replaceFirst("^http://", ""))
+    private static ManagedChannel channel(Instance up) throws Exception {
+        return NettyChannelBuilder.forTarget(up.value("ANVIL_ENDPOINT").replaceFirst("^http://", ""))
                 .usePlaintext()
                 .build();
     }
 
-    private static Metadata token(Up up) throws Exception {
+    private static Metadata token(Instance up) throws Exception {
         ManagedChannel channel = channel(up);
         try {
             String token = AuthServiceGrpc.newBlockingStub(channel)
                     .getAccessToken(GetAccessTokenRequest.newBuilder()
-                            .setClientId(up.env("AWS_ACCESS_KEY_ID"))
-                            .setClientSecret(up.env("AWS_SECRET_ACCESS_KEY"))
+                            .setClientId(up.value("AWS_ACCESS_KEY_ID"))
+                            .setClientSecret(up.value("AWS_SECRET_ACCESS_KEY"))
                             .build())
                     .getAccessToken();
             Metadata headers = new Metadata();

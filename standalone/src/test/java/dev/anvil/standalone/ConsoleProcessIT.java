@@ -2,7 +2,8 @@ package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.cli.AnvilCli;
+import dev.anvil.testkit.FreePorts;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
@@ -42,11 +43,11 @@ class ConsoleProcessIT {
     void consoleIsAProcessOfItsOwn() throws Exception {
         Path data = folder.resolve("data");
         Map<String, String> settings =
-                Map.of("CONSOLE_BIND_ADDR", "127.0.0.1:0", "ANVIL_CLUSTER_SECRET", CLUSTER_SECRET);
+                Map.of("CONSOLE_BIND_ADDR", "127.0.0.1:" + FreePorts.one(), "ANVIL_CLUSTER_SECRET", CLUSTER_SECRET);
         ProcessHandle restarted;
-        try (Up up = Up.ready(data, settings);
-                S3Client s3 = up.s3()) {
-            await("the link is printed", () -> LINK.matcher(output(up)).find());
+        try (Instance up = Instance.up(data, settings);
+                S3Client s3 = up.client()) {
+
             Matcher link = LINK.matcher(up.output());
             assertThat(link.find()).isTrue();
             ProcessHandle console = console(up);
@@ -85,17 +86,14 @@ class ConsoleProcessIT {
                     "the console is restarted again",
                     () -> get(up, "ANVIL_CONSOLE", "/sign-in").isPresent());
             restarted = console(up);
-            assertThat(Files.readString(up.folder().log()))
+            assertThat(up.log())
                     .contains("The process of the console ended (exit code 137)", "Started ConsoleApplication");
             up.kill();
             await("the console ends with the instance", () -> !restarted.isAlive());
-            assertThat(AnvilCli.commandLine().execute("down", "--data", data.toString()))
-                    .as("stops PostgreSQL")
-                    .isZero();
         }
     }
 
-    private static ProcessHandle console(Up up) {
+    private static ProcessHandle console(Instance up) {
         List<ProcessHandle> found = ProcessHandle.of(up.pid())
                 .orElseThrow()
                 .children()
@@ -109,19 +107,22 @@ class ConsoleProcessIT {
         return read(Path.of("/proc", String.valueOf(process.pid()), "cmdline"));
     }
 
-    private static void assertSecretsAreHidden(Up up, ProcessHandle console) throws IOException {
+    private static void assertSecretsAreHidden(Instance up, ProcessHandle console) throws IOException {
         String environment = read(Path.of("/proc", String.valueOf(console.pid()), "environ"));
         assertThat(environment).contains("PATH=");
         for (String secret : List.of(
-                CLUSTER_SECRET, up.env("AWS_SECRET_ACCESS_KEY"), up.env("JWT_SECRET"), up.env("GLOBAL_DATABASE_URL"))) {
+                CLUSTER_SECRET,
+                up.value("AWS_SECRET_ACCESS_KEY"),
+                up.value("JWT_SECRET"),
+                up.value("GLOBAL_DATABASE_URL"))) {
             assertThat(commandLine(console) + environment).doesNotContain(secret);
         }
     }
 
     /** Returns the body, or nothing if the server does not answer with status 200. */
-    private Optional<String> get(Up up, String addressVariable, String path) {
+    private Optional<String> get(Instance up, String addressVariable, String path) {
         try {
-            HttpRequest page = HttpRequest.newBuilder(URI.create(up.env(addressVariable) + path))
+            HttpRequest page = HttpRequest.newBuilder(URI.create(up.value(addressVariable) + path))
                     .build();
             return Optional.of(http.send(page, HttpResponse.BodyHandlers.ofString()))
                     .filter(response -> response.statusCode() == 200)
@@ -139,14 +140,6 @@ class ConsoleProcessIT {
                 .POST(HttpRequest.BodyPublishers.ofString(link.group(3)))
                 .build();
         return http.send(request, HttpResponse.BodyHandlers.discarding());
-    }
-
-    private static String output(Up up) {
-        try {
-            return up.output();
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /** Returns an empty text if the process has ended. */

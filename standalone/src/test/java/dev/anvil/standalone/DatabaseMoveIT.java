@@ -2,12 +2,15 @@ package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.runtime.setting.PostgresUrl;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.ChildProcess;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,78 +62,79 @@ class DatabaseMoveIT {
             String server = superuser.replace("anvil:superuser", "owner:p%40ss").replace("/anvil_global", "");
             Map<String, String> expected;
             Map<String, String> earlierVariables;
-            try (Up up = Up.ready(data, "--buckets", BUCKET);
-                    Writers writers = new Writers(up.s3())) {
-                String source = up.env("REGIONAL_DATABASE_URL");
+            try (Instance up = Instance.up(data, Map.of(), "--buckets", BUCKET);
+                    Writers writers = new Writers(up.client())) {
+                String source = up.value("REGIONAL_DATABASE_URL");
                 earlierVariables =
-                        Map.of("GLOBAL_DATABASE_URL", up.env("GLOBAL_DATABASE_URL"), "REGIONAL_DATABASE_URL", source);
+                        Map.of("GLOBAL_DATABASE_URL", up.value("GLOBAL_DATABASE_URL"), "REGIONAL_DATABASE_URL", source);
                 writers.awaitProgress();
                 query(superuser, "create table important (id integer)");
-                assertThat(move(data, superuser).output()).contains("anvil_global of the new server is not empty");
-                assertThat(move(data, server.replace("p%40ss", "wrong")).output())
+                assertThat(move(up, superuser).output()).contains("anvil_global of the new server is not empty");
+                assertThat(move(up, server.replace("p%40ss", "wrong")).output())
                         .contains("were not moved", "password authentication failed")
                         .doesNotContain("wrong");
 
-                interruptedInThePause(data, source, server, Up::kill);
+                interruptedInThePause(data, source, server, ChildProcess::kill);
                 writers.awaitProgress();
                 await(() -> query(source, TRIGGERS).equals("0"));
 
                 interruptedInThePause(data, source, server, command -> {
-                    signal("STOP", command);
+                    command.signal("STOP");
                     writers.awaitProgress();
-                    signal("CONT", command);
+                    command.signal("CONT");
                     assertThat(command.exitCode()).isEqualTo(1);
                     assertThat(command.output()).contains("were not moved");
                 });
                 writers.awaitProgress();
                 await(() -> query(source, TRIGGERS).equals("0"));
 
-                Up.Finished moved = move(data, server, "--name-prefix", "store");
+                Tool.Outcome moved = move(up, server, "--name-prefix", "store");
                 System.out.println(moved.output());
                 assertThat(moved.status()).as(moved.output()).isZero();
                 writers.awaitProgress();
                 expected = writers.stop();
                 assertThat(contents(up)).isEqualTo(expected);
-                assertThat(up.env("REGIONAL_DATABASE_URL")).isEqualTo(server + "/store_regional");
+                assertThat(up.variablesIn("anvil.env").get("REGIONAL_DATABASE_URL"))
+                        .isEqualTo(server + "/store_regional");
                 await(() -> Files.notExists(data.resolve("postgres/data/postmaster.pid")));
-                assertThat(move(data, server).output()).contains("already have a server of their own");
+                assertThat(move(up, server).output()).contains("already have a server of their own");
             }
             assertThat(query(server + "/store_global", "select count(*) > 10 from pg_constraint where contype = 'f'"))
                     .isEqualTo("t");
             FileSystemUtils.deleteRecursively(data.resolve("postgres"));
             // A shell may still have the variables of the included server.
-            try (Up up = Up.ready(data, earlierVariables);
-                    S3Client s3 = up.s3()) {
+            try (Instance up = Instance.up(data, earlierVariables);
+                    S3Client s3 = up.client()) {
                 assertThat(contents(up)).isEqualTo(expected);
                 s3.createBucket(b -> b.bucket("uses-the-sequences"));
-                assertThat(EnvFile.read(up.folder().databases()).values()).containsValue(up.env("GLOBAL_DATABASE_URL"));
+                assertThat(up.variablesIn("databases.env")).containsValue(up.value("GLOBAL_DATABASE_URL"));
             }
             Files.delete(data.resolve("databases.env"));
-            try (Up up = Up.launched(data, Map.of())) {
-                assertThat(up.exitCode()).isEqualTo(1);
-                assertThat(up.output()).contains("databases.env is missing");
-            }
+            Tool.Outcome refused = new Tool(folder, Map.of()).run(Checkout.anvil(), "up", "--data", data.toString());
+            assertThat(refused.status()).isEqualTo(1);
+            assertThat(refused.output()).contains("databases.env is missing");
         }
     }
 
     private interface Fault {
-        void apply(Up command) throws Exception;
-    }
-
-    private static void signal(String name, Up command) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder("kill", "-" + name, String.valueOf(command.pid()))
-                        .start()
-                        .waitFor())
-                .isZero();
+        void apply(ChildProcess command) throws Exception;
     }
 
     /** A lock on the new server stops the command at the moment when the instance has no database. */
     private void interruptedInThePause(Path data, String source, String server, Fault fault) throws Exception {
-        List<String> arguments =
-                List.of("admin", "database", "move", server, "--name-prefix", "store", "--data", data.toString());
+        List<String> arguments = List.of(
+                Checkout.anvil(),
+                "admin",
+                "database",
+                "move",
+                server,
+                "--name-prefix",
+                "store",
+                "--data",
+                data.toString());
         String sourceServer = source.replace("/anvil_regional", "/postgres");
-        try (Up command = Up.run(folder.resolve("killed"), Map.of(), arguments)) {
-            await(() -> command.output().contains("copying the rows"));
+        try (ChildProcess command = new Tool(folder, Map.of()).start(arguments)) {
+            command.awaitOutput("copying the rows");
             try (Connection blocker = connect(server + "/store_regional");
                     Statement statement = blocker.createStatement()) {
                 blocker.setAutoCommit(false);
@@ -145,14 +149,14 @@ class DatabaseMoveIT {
         }
     }
 
-    private static Up.Finished move(Path data, String... arguments) throws IOException, InterruptedException {
-        List<String> all = new ArrayList<>(List.of("admin", "database", "move", "--data", data.toString()));
+    private static Tool.Outcome move(Instance up, String... arguments) {
+        List<String> all = new ArrayList<>(List.of("admin", "database", "move"));
         all.addAll(List.of(arguments));
-        return Up.command(Map.of(), all);
+        return up.anvil(all.toArray(String[]::new));
     }
 
-    private static Map<String, String> contents(Up up) throws IOException {
-        try (S3Client s3 = up.s3()) {
+    private static Map<String, String> contents(Instance up) throws IOException {
+        try (S3Client s3 = up.client()) {
             return s3.listObjectsV2Paginator(b -> b.bucket(BUCKET)).contents().stream()
                     .map(S3Object::key)
                     .collect(Collectors.toMap(

@@ -2,6 +2,7 @@ package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
@@ -21,11 +22,11 @@ class DegradedStartIT {
     @Test
     void startsWithABrokenDriveAndFullDrives() throws Exception {
         Path data = folder.resolve("data");
-        Up.ready(data).close();
+        Instance.up(data, Map.of()).close();
         for (Path superblock : superblocks(data.resolve("drives/drive-1"))) {
             Files.write(superblock, new byte[100]);
         }
-        try (Up up = Up.ready(data, Map.of("ANVIL_STORAGE_RESERVE", "1000TB"))) {
+        try (Instance up = Instance.up(data, Map.of("ANVIL_STORAGE_RESERVE", "1000TB"))) {
             assertThat(up.output()).contains("WARNING: only 0 of 6 drives accept data");
         }
     }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.cli.AnvilCli;
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -30,29 +32,20 @@ class DetachIT {
     @TempDir
     private Path folder;
 
-    private record Answer(int exitCode, String text) {}
-
-    private static Answer anvil(String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                AnvilCli.class.getName()));
+    private static Tool.Outcome anvil(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(Checkout.anvil()));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String text = new String(process.getInputStream().readAllBytes());
-        return new Answer(process.waitFor(), text);
+        return new Tool(Checkout.root(), Map.of()).run(command);
     }
 
     @Test
     void detachedInstanceRunsUntilItIsStopped() throws Exception {
         String data = folder.resolve("data").toString();
         DataFolder files = new DataFolder(Path.of(data));
-        Up starter = Up.launched(
-                files.root(),
-                Map.of(),
+        Tool.Outcome starter = anvil(
+                "up",
+                "--data",
+                data,
                 "--detach",
                 "--drives",
                 "4",
@@ -66,27 +59,27 @@ class DetachIT {
                 "off",
                 "--cluster",
                 "/ip4/127.0.0.1/udp/0/quic-v1");
-        assertThat(starter.exitCode()).as(starter.output()).isZero();
+        assertThat(starter.status()).as(starter.output()).isZero();
         try {
             assertThat(starter.output()).contains("ready", "secret access key", "anvil down --data");
             assertThat(files.env()).exists();
             assertFilesWithSecretsAreReadableByTheOwnerOnly(files);
 
-            Answer status = anvil("status", "--json", "--data", data);
-            assertThat(status.exitCode()).as(status.text()).isZero();
-            assertThat(status.text())
+            Tool.Outcome status = anvil("status", "--json", "--data", data);
+            assertThat(status.status()).as(status.output()).isZero();
+            assertThat(status.output())
                     .contains("\"name\": \"storage-node\"", "\"spareShards\": 2", "\"disks\": 0", "drives/drive-4");
             String redundancy = "2+2. Does not survive the loss of a disk. Drives share a disk";
             assertThat(starter.output()).contains(redundancy);
-            assertThat(anvil("status", "--data", data).text()).contains(redundancy);
+            assertThat(anvil("status", "--data", data).output()).contains(redundancy);
             runClientCommands(data);
             assertRestartAfter("KILL", files);
             assertRestartAfter("STOP", files);
         } finally {
-            Answer down = anvil("down", "--data", data);
-            assertThat(down.exitCode()).as(down.text()).isZero();
+            Tool.Outcome down = anvil("down", "--data", data);
+            assertThat(down.status()).as(down.output()).isZero();
         }
-        assertThat(anvil("status", "--data", data).exitCode()).isEqualTo(1);
+        assertThat(anvil("status", "--data", data).status()).isEqualTo(1);
         assertThat(files.pid()).doesNotExist();
         assertThat(files.supervisor()).doesNotExist();
     }
@@ -110,9 +103,9 @@ class DetachIT {
             LockSupport.parkNanos(100_000_000);
         }
         String data = files.toString();
-        assertThat(anvil("status", "--data", data).exitCode()).isZero();
+        assertThat(anvil("status", "--data", data).status()).isZero();
         assertThat(anvil("bucket", "create", "after-" + signal.toLowerCase(Locale.ROOT), "--data", data)
-                        .exitCode())
+                        .status())
                 .isZero();
         assertThat(Files.readString(files.log())).contains("Exit code 137");
     }

@@ -7,8 +7,11 @@ import com.google.gson.JsonObject;
 import dev.anvil.cli.AnvilCli;
 import dev.anvil.client.Json;
 import dev.anvil.runtime.setting.PostgresUrl;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.SharedInstance;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -37,18 +40,18 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** The commands for the history of buckets, with an S3 client that makes the mistakes and checks the results. */
 @Timeout(300)
-@ExtendWith(SharedUp.class)
+@ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
 class HistoryCommandsIT {
     private static final Pattern UNDO = Pattern.compile("to undo this: \\S+ (.*)");
     private static final Pattern EXPORT = Pattern.compile("export (\\w+)='?([^'\\n]*)");
 
-    private final Up up;
+    private final Instance up;
     private final S3Client s3;
 
-    HistoryCommandsIT(Up up) throws IOException {
+    HistoryCommandsIT(Instance up) throws IOException {
         this.up = up;
-        this.s3 = up.s3();
+        this.s3 = up.client();
     }
 
     @AfterEach
@@ -56,19 +59,19 @@ class HistoryCommandsIT {
         s3.close();
     }
 
-    private static Up.Finished execute(List<String> arguments) {
+    private static Tool.Outcome execute(List<String> arguments) {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output);
         int status = AnvilCli.commandLine().setOut(writer).setErr(writer).execute(arguments.toArray(String[]::new));
-        return new Up.Finished(status, output.toString());
+        return new Tool.Outcome(String.join(" ", arguments), status, output.toString());
     }
 
     /** @param last arguments that may contain spaces */
     private String run(int status, String line, String... last) {
         List<String> arguments = new ArrayList<>(List.of(line.split(" ")));
         arguments.addAll(List.of(last));
-        arguments.addAll(List.of("--data", up.folder().root().toString()));
-        Up.Finished finished = execute(arguments);
+        arguments.addAll(List.of("--data", up.data().toString()));
+        Tool.Outcome finished = execute(arguments);
         assertThat(finished.status()).as("%s: %s", arguments, finished.output()).isEqualTo(status);
         return finished.output();
     }
@@ -85,7 +88,7 @@ class HistoryCommandsIT {
     private static void undo(String output) {
         Matcher command = UNDO.matcher(output);
         assertThat(command.find()).as(output).isTrue();
-        Up.Finished finished = execute(List.of(command.group(1).split(" ")));
+        Tool.Outcome finished = execute(List.of(command.group(1).split(" ")));
         assertThat(finished.status()).as(finished.output()).isZero();
     }
 
@@ -150,7 +153,7 @@ class HistoryCommandsIT {
         create("emptied", objects);
         objects.keySet().forEach(key -> delete("emptied", key));
         // The upkeep would do this within half a minute.
-        PostgresUrl url = PostgresUrl.parse("REGIONAL_DATABASE_URL", up.env("REGIONAL_DATABASE_URL"));
+        PostgresUrl url = PostgresUrl.parse("REGIONAL_DATABASE_URL", up.value("REGIONAL_DATABASE_URL"));
         try (Connection connection = DriverManager.getConnection(url.jdbcUrl(), url.user(), url.password());
                 Statement statement = connection.createStatement()) {
             statement.execute(

@@ -3,6 +3,8 @@ package dev.anvil.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.runtime.setting.PostgresUrl;
+import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.SharedInstance;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -20,15 +22,15 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** Reads an object of 10,000 parts in a process with a heap of 512 MB. */
 @Timeout(300)
-@ExtendWith(SharedUp.class)
+@ExtendWith(SharedInstance.class)
 class ManyPartsReadIT {
     private static final int PARTS = 10_000;
     private static final String PART = "01234";
     private static final int READERS = 100;
 
     /** All parts refer to the blob of one small object, which is sufficient for reading. */
-    private static void makeParts(Up up) throws Exception {
-        PostgresUrl url = PostgresUrl.parse("REGIONAL_DATABASE_URL", up.env("REGIONAL_DATABASE_URL"));
+    private static void makeParts(Instance up) throws Exception {
+        PostgresUrl url = PostgresUrl.parse("REGIONAL_DATABASE_URL", up.value("REGIONAL_DATABASE_URL"));
         try (Connection connection = DriverManager.getConnection(url.jdbcUrl(), url.user(), url.password());
                 Statement statement = connection.createStatement()) {
             statement.execute("""
@@ -43,8 +45,8 @@ class ManyPartsReadIT {
     }
 
     @Test
-    void concurrentReadsOfSingleBytesAreServed(Up up) throws Exception {
-        try (S3Client s3 = up.s3();
+    void concurrentReadsOfSingleBytesAreServed(Instance up) throws Exception {
+        try (S3Client s3 = up.client();
                 ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
             s3.createBucket(create -> create.bucket("films"));
             s3.putObject(put -> put.bucket("films").key("long"), RequestBody.fromString(PART));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.gateway.minio.MinioAdminClient;
+import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.SharedInstance;
 import java.io.IOException;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
@@ -19,25 +21,25 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** The requests of {@code mc admin}. */
-@ExtendWith(SharedUp.class)
+@ExtendWith(SharedInstance.class)
 @Timeout(180)
 class MinioAdminIT {
     private static final String POLICY =
             "{\"Version\":\"2012-10-17\",\"Statement\":[{\"Effect\":\"Allow\",\"Action\":[%s],"
                     + "\"Resource\":[\"arn:aws:s3:::minio/${aws:username}/*\"]}]}";
 
-    private static MinioAdminClient client(Up up, String accessKey, String secret) throws IOException {
-        return new MinioAdminClient(up.env("ANVIL_S3_ENDPOINT"), accessKey, secret);
+    private static MinioAdminClient client(Instance up, String accessKey, String secret) throws IOException {
+        return new MinioAdminClient(up.value("ANVIL_S3_ENDPOINT"), accessKey, secret);
     }
 
-    private static MinioAdminClient administrator(Up up) throws IOException {
-        return client(up, up.env("AWS_ACCESS_KEY_ID"), up.env("AWS_SECRET_ACCESS_KEY"));
+    private static MinioAdminClient administrator(Instance up) throws IOException {
+        return client(up, up.value("AWS_ACCESS_KEY_ID"), up.value("AWS_SECRET_ACCESS_KEY"));
     }
 
-    private static void put(Up up, String accessKey, String secret, String key) throws IOException {
+    private static void put(Instance up, String accessKey, String secret, String key) throws IOException {
         try (S3Client s3 = S3Client.builder()
-                .endpointOverride(URI.create(up.env("ANVIL_S3_ENDPOINT")))
-                .region(Region.of(up.env("AWS_DEFAULT_REGION")))
+                .endpointOverride(URI.create(up.value("ANVIL_S3_ENDPOINT")))
+                .region(Region.of(up.value("AWS_DEFAULT_REGION")))
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(accessKey, secret)))
                 .httpClient(UrlConnectionHttpClient.create())
                 .forcePathStyle(true)
@@ -46,7 +48,7 @@ class MinioAdminIT {
         }
     }
 
-    private static void requireRefusal(int status, Up up, String accessKey, String secret, String key) {
+    private static void requireRefusal(int status, Instance up, String accessKey, String secret, String key) {
         assertThatThrownBy(() -> put(up, accessKey, secret, key))
                 .isInstanceOfSatisfying(
                         S3Exception.class,
@@ -54,8 +56,8 @@ class MinioAdminIT {
     }
 
     @Test
-    void usersAndTheirFurtherAccessKeysHaveExactlyTheirPermissions(Up up) throws Exception {
-        try (S3Client s3 = up.s3()) {
+    void usersAndTheirFurtherAccessKeysHaveExactlyTheirPermissions(Instance up) throws Exception {
+        try (S3Client s3 = up.client()) {
             s3.createBucket(create -> create.bucket("minio"));
             // A key that looks like a path of the administration API.
             s3.putObject(
@@ -104,8 +106,8 @@ class MinioAdminIT {
     }
 
     @Test
-    void requestsWithoutTheSignatureOfAnAdministratorAreRefused(Up up) throws Exception {
-        assertThat(client(up, up.env("AWS_ACCESS_KEY_ID"), "wrong-secret").send(SdkHttpMethod.GET, "info", ""))
+    void requestsWithoutTheSignatureOfAnAdministratorAreRefused(Instance up) throws Exception {
+        assertThat(client(up, up.value("AWS_ACCESS_KEY_ID"), "wrong-secret").send(SdkHttpMethod.GET, "info", ""))
                 .startsWith("403{\"Code\":\"SignatureDoesNotMatch\"");
         MinioAdminClient admin = administrator(up);
         assertThat(admin.sendEncrypted(

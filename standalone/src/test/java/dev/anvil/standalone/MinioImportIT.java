@@ -3,8 +3,11 @@ package dev.anvil.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.minio.MinioAdminClient;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.SharedInstance;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -44,7 +47,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.s3.model.Tag;
 
 /** Moves from each MinIO on the PATH to Anvil. {@code .ci/install} installs two versions. */
-@ExtendWith(SharedUp.class)
+@ExtendWith(SharedInstance.class)
 @Timeout(300)
 @RunsIn(Level.CI)
 class MinioImportIT {
@@ -66,13 +69,13 @@ class MinioImportIT {
 
     @ParameterizedTest
     @MethodSource("installed")
-    void everythingIsMovedAndChangesAreFollowed(Path program, Up up) throws Exception {
+    void everythingIsMovedAndChangesAreFollowed(Path program, Instance up) throws Exception {
         try (MinioProcess minio = MinioProcess.start(program, folder);
                 S3Client from = minio.s3();
-                S3Client to = up.s3()) {
+                S3Client to = up.client()) {
             fill(from);
             createUser(minio);
-            Up.Finished first = importMinio(up, minio);
+            Tool.Outcome first = importMinio(up, minio);
             assertThat(first.status()).as(first.output()).isZero();
             assertThat(first.output()).contains("admin:*");
             assertSameVersions(from, to);
@@ -83,7 +86,7 @@ class MinioImportIT {
             from.deleteObjectTagging(delete -> delete.bucket(versioned).key("tagged"));
             from.putObjectLegalHold(hold ->
                     hold.bucket(locked).key("held").legalHold(status -> status.status(ObjectLockLegalHoldStatus.OFF)));
-            Up.Finished last = importMinio(up, minio, "--finish");
+            Tool.Outcome last = importMinio(up, minio, "--finish");
             assertThat(last.output()).contains("All versions in these buckets are in Anvil");
             assertThat(last.status()).as(last.output()).isZero();
             assertSameVersions(from, to);
@@ -93,7 +96,7 @@ class MinioImportIT {
 
             to.putObject(put -> put.bucket(plain).key("later"), RequestBody.fromString("later"));
             to.putObject(put -> put.bucket(versioned).key("later"), RequestBody.fromString("later"));
-            Up.Finished repeated = importMinio(up, minio);
+            Tool.Outcome repeated = importMinio(up, minio);
             assertThat(repeated.output()).contains("it is in use in Anvil");
             assertThat(repeated.status()).isEqualTo(1);
             assertThat(to.getObjectAsBytes(get -> get.bucket(plain).key("later"))
@@ -101,14 +104,14 @@ class MinioImportIT {
                     .as("after a repetition by mistake")
                     .isEqualTo("later");
 
-            Up.Finished back = importMinio(up, minio, "--back", "--bucket", plain, "--bucket", versioned);
+            Tool.Outcome back = importMinio(up, minio, "--back", "--bucket", plain, "--bucket", versioned);
             assertThat(back.status()).as(back.output()).isZero();
             assertSameVersions(from, to);
 
             String removal = "remove-user?accessKey=user-" + run;
             assertThat(minio.administrator().send(SdkHttpMethod.DELETE, removal, ""))
                     .isEqualTo("200");
-            Up.Finished withoutUser = importMinio(up, minio, "--again", "--bucket", locked);
+            Tool.Outcome withoutUser = importMinio(up, minio, "--again", "--bucket", locked);
             to.deleteBucketTagging(delete -> delete.bucket(locked));
             assertThat(last.output()).doesNotContain("user-" + run);
             assertThat(withoutUser.output()).contains("aws iam delete-access-key --user-name user-" + run);
@@ -117,10 +120,10 @@ class MinioImportIT {
 
     @ParameterizedTest
     @MethodSource("installed")
-    void unusualObjectsAndChangesAreMoved(Path program, Up up) throws Exception {
+    void unusualObjectsAndChangesAreMoved(Path program, Instance up) throws Exception {
         try (MinioProcess minio = MinioProcess.start(program, folder);
                 S3Client from = minio.s3();
-                S3Client to = up.s3()) {
+                S3Client to = up.client()) {
             String empty = "empty-" + run;
             String dropped = "dropped-" + run;
             String hidden = "hidden-" + run;
@@ -137,7 +140,7 @@ class MinioImportIT {
             put(from, hidden, "a/tagged");
             putInOneMillisecond(from, 3);
             putInOneMillisecond(from, 1);
-            Up.Finished first = importMinio(up, minio);
+            Tool.Outcome first = importMinio(up, minio);
             assertThat(first.status()).as(first.output()).isZero();
             assertThat(versions(to, plain)).isEqualTo(versions(from, plain));
             assertThat(ids(to, "busy")).isEqualTo(ids(from, "busy"));
@@ -158,7 +161,7 @@ class MinioImportIT {
             from.putObjectTagging(put -> put.bucket(hidden).key("a/tagged").tagging(tags -> tags.tagSet(tag)));
             from.deleteBucket(delete -> delete.bucket(dropped));
             put(to, plain, "too-early");
-            Up.Finished last = importMinio(up, minio, "--finish", "--without-missing");
+            Tool.Outcome last = importMinio(up, minio, "--finish", "--without-missing");
             assertThat(last.output())
                     .contains("too-early: it was written to Anvil", dropped + ": it was imported, but MinIO no longer");
             to.deleteBucket(delete -> delete.bucket(dropped));
@@ -173,7 +176,7 @@ class MinioImportIT {
                     .containsExactly(tag);
 
             assertThat(importMinio(up, minio).output()).contains(empty + ": it is in use in Anvil");
-            Up.Finished again = importMinio(up, minio, "--again", "--bucket", plain);
+            Tool.Outcome again = importMinio(up, minio, "--again", "--bucket", plain);
             assertThat(again.status()).as(again.output()).isZero();
             assertThat(versions(to, plain)).isEqualTo(versions(from, plain));
             to.deleteBucketTagging(delete -> delete.bucket(plain));
@@ -306,10 +309,10 @@ class MinioImportIT {
                 .isEqualTo("200");
     }
 
-    private void requirePermissionsOfTheUser(Up up) throws IOException {
+    private void requirePermissionsOfTheUser(Instance up) throws IOException {
         try (S3Client user = S3Client.builder()
-                .endpointOverride(URI.create(up.env("ANVIL_S3_ENDPOINT")))
-                .region(Region.of(up.env("AWS_DEFAULT_REGION")))
+                .endpointOverride(URI.create(up.value("ANVIL_S3_ENDPOINT")))
+                .region(Region.of(up.value("AWS_DEFAULT_REGION")))
                 .credentialsProvider(
                         StaticCredentialsProvider.create(AwsBasicCredentials.create("user-" + run, "user-secret")))
                 .httpClient(UrlConnectionHttpClient.create())
@@ -321,13 +324,13 @@ class MinioImportIT {
         }
     }
 
-    private static Up.Finished importMinio(Up up, MinioProcess minio, String... options)
+    private static Tool.Outcome importMinio(Instance up, MinioProcess minio, String... options)
             throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of(
-                "admin", "import-minio", minio.endpoint(), "--data", up.folder().toString()));
+        List<String> arguments = new ArrayList<>(List.of("admin", "import-minio", minio.endpoint()));
         arguments.addAll(List.of(options));
-        return Up.command(
-                Map.of("MINIO_ROOT_USER", MinioProcess.USER, "MINIO_ROOT_PASSWORD", MinioProcess.PASSWORD), arguments);
+        return up.anvil(
+                Map.of("MINIO_ROOT_USER", MinioProcess.USER, "MINIO_ROOT_PASSWORD", MinioProcess.PASSWORD),
+                arguments.toArray(String[]::new));
     }
 
     private void assertSameVersions(S3Client from, S3Client to) {
@@ -376,10 +379,10 @@ class MinioImportIT {
     /** MinIO copies the objects itself, as to a second site, and Anvil copies objects to MinIO. */
     @ParameterizedTest
     @MethodSource("installed")
-    void bothStoresReplicateToEachOther(Path program, Up up) throws Exception {
+    void bothStoresReplicateToEachOther(Path program, Instance up) throws Exception {
         try (MinioProcess minio = MinioProcess.start(program, folder);
                 S3Client there = minio.s3();
-                S3Client here = up.s3()) {
+                S3Client here = up.client()) {
             for (S3Client store : List.of(there, here)) {
                 store.createBucket(create -> create.bucket(versioned));
             }
@@ -388,14 +391,14 @@ class MinioImportIT {
                 store.putBucketVersioning(put -> put.bucket(versioned)
                         .versioningConfiguration(versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
             }
-            String address = URI.create(up.env("ANVIL_S3_ENDPOINT")).getAuthority();
+            String address = URI.create(up.value("ANVIL_S3_ENDPOINT")).getAuthority();
             String target = minio.administrator()
                     .sendEncrypted(SdkHttpMethod.PUT, "set-remote-target?bucket=" + versioned, """
                             {"sourcebucket":"%1$s","endpoint":"%2$s",\
                             "credentials":{"accessKey":"%3$s","secretKey":"%4$s"},\
                             "targetbucket":"%1$s","secure":false,"path":"auto","api":"s3v4",\
                             "type":"replication"}""".formatted(
-                                    versioned, address, up.env("AWS_ACCESS_KEY_ID"), up.env("AWS_SECRET_ACCESS_KEY")));
+                            versioned, address, up.value("AWS_ACCESS_KEY_ID"), up.value("AWS_SECRET_ACCESS_KEY")));
             assertThat(target).startsWith("200\"arn:minio:replication");
             String arn = target.substring(4, target.lastIndexOf('"'));
             there.putBucketReplication(put -> put.bucket(versioned)
@@ -429,33 +432,22 @@ class MinioImportIT {
                         .anyMatch(tag -> tag.value().equals(value)));
             }
 
-            Up.Finished replication = Up.command(
+            Tool.Outcome replication = up.anvil(
                     Map.of("REPLICATION_SECRET_KEY", MinioProcess.PASSWORD),
-                    List.of(
-                            "admin",
-                            "replications",
-                            "create",
-                            versioned,
-                            "--to",
-                            minio.endpoint(),
-                            "--access-key",
-                            MinioProcess.USER,
-                            "--data",
-                            up.folder().toString()));
+                    "admin",
+                    "replications",
+                    "create",
+                    versioned,
+                    "--to",
+                    minio.endpoint(),
+                    "--access-key",
+                    MinioProcess.USER);
             assertThat(replication.status()).as(replication.output()).isZero();
             here.putObject(put -> put.bucket(versioned).key("back"), RequestBody.fromString("back"));
             await(() -> there.getObjectAsBytes(get -> get.bucket(versioned).key("back"))
                     .asUtf8String()
                     .equals("back"));
-            Up.command(
-                    Map.of(),
-                    List.of(
-                            "admin",
-                            "replications",
-                            "delete",
-                            versioned,
-                            "--data",
-                            up.folder().toString()));
+            up.anvil("admin", "replications", "delete", versioned).succeeded();
         }
     }
 

@@ -1,10 +1,9 @@
 package dev.anvil.standalone;
 
 import dev.anvil.gateway.minio.MinioAdminClient;
+import dev.anvil.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,10 +46,7 @@ final class MinioProcess implements AutoCloseable {
     }
 
     static MinioProcess start(Path program, Path folder) throws IOException, InterruptedException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.one();
         ProcessBuilder builder = new ProcessBuilder(
                         program.toString(),
                         "server",

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.anvil.cli.AnvilCli;
+import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.SharedInstance;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -35,15 +37,15 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** The commands for files and objects, with an S3 client that checks the results. */
 @Timeout(300)
-@ExtendWith(SharedUp.class)
+@ExtendWith(SharedInstance.class)
 class ObjectCommandsIT {
-    private final Up up;
+    private final Instance up;
     private final S3Client s3;
     private final Path folder;
 
-    ObjectCommandsIT(Up up, @TempDir Path folder) throws IOException {
+    ObjectCommandsIT(Instance up, @TempDir Path folder) throws IOException {
         this.up = up;
-        this.s3 = up.s3();
+        this.s3 = up.client();
         this.folder = folder;
     }
 
@@ -56,7 +58,7 @@ class ObjectCommandsIT {
     private String run(int status, String line, StringWriter output) {
         List<String> arguments = new ArrayList<>();
         Stream.of(line.split(" ")).forEach(word -> arguments.add(word.replace("~", folder.toString())));
-        arguments.addAll(List.of("--data", up.folder().root().toString()));
+        arguments.addAll(List.of("--data", up.data().toString()));
         String[] all = arguments.toArray(String[]::new);
         PrintWriter writer = new PrintWriter(output);
         assertThat(AnvilCli.commandLine(all).setOut(writer).setErr(writer).execute(all))
@@ -255,11 +257,7 @@ class ObjectCommandsIT {
         s3.putObject(put -> put.bucket("cli-twice").key("large"), RequestBody.fromBytes(content));
         Path file = folder.resolve("large");
         String[] line = {
-            "cp",
-            "s3://cli-twice/large",
-            file.toString(),
-            "--data",
-            up.folder().root().toString()
+            "cp", "s3://cli-twice/large", file.toString(), "--data", up.data().toString()
         };
         PrintWriter ignored = new PrintWriter(new StringWriter());
         List<CompletableFuture<Integer>> downloads = Stream.generate(() -> CompletableFuture.supplyAsync(
@@ -360,7 +358,7 @@ class ObjectCommandsIT {
         assertThat(refused("cp s3://cli-messages/docs/a ~/file/a")).contains("cannot create the folder ~/file");
         assertThat(refused("ls --endpoint 127.0.0.1:1")).contains("http://127.0.0.1:1: the server is unreachable");
         for (String command : List.of("ls", "admin tenants list", "cp -r ~ s3://cli-messages")) {
-            assertThat(refused(command + " --endpoint " + up.env("ANVIL_S3_ENDPOINT")))
+            assertThat(refused(command + " --endpoint " + up.value("ANVIL_S3_ENDPOINT")))
                     .contains("port of S3 alone", "50051");
         }
     }

@@ -2,11 +2,17 @@ package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,36 +22,41 @@ class RefusedStartIT {
     @TempDir
     private Path folder;
 
-    private void refuses(Up up, String... words) throws Exception {
-        assertThat(up.exitCode()).isEqualTo(2);
+    private Tool.Outcome up(Map<String, String> environment, String... options) {
+        List<String> command = new ArrayList<>(List.of(Checkout.anvil(), "up", "--data", "data", "--console", "off"));
+        command.addAll(List.of(options));
+        return new Tool(folder, environment).run(command);
+    }
+
+    private static void refuses(Tool.Outcome up, String... words) {
+        assertThat(up.status()).as(up.output()).isEqualTo(2);
         assertThat(up.output()).contains(words).doesNotContain("\tat ", "Exception");
     }
 
     @Test
-    void invalidVariableStopsTheStartWithOneSentence() throws Exception {
+    void invalidVariableStopsTheStartWithOneSentence() {
         refuses(
-                Up.launched(folder.resolve("a"), Map.of("ANVIL_SECRET_ENCRYPTION_KEY", "12")),
+                up(Map.of("ANVIL_SECRET_ENCRYPTION_KEY", "12")),
                 "ANVIL_SECRET_ENCRYPTION_KEY",
                 "64 hexadecimal digits");
-        refuses(
-                Up.launched(folder.resolve("b"), Map.of("HTTP_BIND_ADDR", "9000")),
-                "HTTP_BIND_ADDR is '9000'",
-                "HOST:PORT");
+        refuses(up(Map.of("HTTP_BIND_ADDR", "9000")), "HTTP_BIND_ADDR is '9000'", "HOST:PORT");
     }
 
     @Test
-    void portInUseIsReportedWithItsOption() throws Exception {
+    void portInUseIsReportedWithItsOption() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            refuses(
-                    Up.launched(
-                            folder.resolve("a"),
-                            Map.of(),
-                            "--api",
-                            "127.0.0.1:0",
-                            "--s3",
-                            "127.0.0.1:" + taken.getLocalPort()),
-                    "--s3",
-                    "port " + taken.getLocalPort() + " is already in use");
+            String address = "127.0.0.1:" + taken.getLocalPort();
+            String message = "port " + taken.getLocalPort() + " is already in use";
+            refuses(up(Map.of(), "--api", "127.0.0.1:0", "--s3", address), "--s3", message);
+            refuses(up(Map.of(), "--roles", "storage,membership", "--management", address), "--management", message);
         }
+    }
+
+    @Test
+    void folderOfMinioIsRefused() throws IOException {
+        Files.createDirectories(folder.resolve("data/.minio.sys"));
+        Tool.Outcome up = up(Map.of());
+        assertThat(up.status()).isEqualTo(1);
+        assertThat(up.output()).contains("contains the data of MinIO", "moving-from-minio.md");
     }
 }

@@ -2,6 +2,8 @@ package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.SharedInstance;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,7 +22,7 @@ import software.amazon.awssdk.services.s3.model.CORSRule;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /** Headers of responses whose values the client has chosen. */
-@ExtendWith(SharedUp.class)
+@ExtendWith(SharedInstance.class)
 class ResponseHeadersIT {
     private static final String BUCKET = "response-headers";
     private static final String EXPOSED_HEADERS = "Access-Control-Expose-Headers";
@@ -29,10 +31,10 @@ class ResponseHeadersIT {
     private static S3Presigner presigner;
 
     @BeforeAll
-    static void createBucket(Up up) throws IOException {
-        s3 = up.s3();
+    static void createBucket(Instance up) throws IOException {
+        s3 = up.client();
         presigner = S3Presigner.builder()
-                .endpointOverride(URI.create(up.env("ANVIL_S3_ENDPOINT")))
+                .endpointOverride(URI.create(up.value("ANVIL_S3_ENDPOINT")))
                 .region(s3.serviceClientConfiguration().region())
                 .credentialsProvider(s3.serviceClientConfiguration().credentialsProvider())
                 .build();

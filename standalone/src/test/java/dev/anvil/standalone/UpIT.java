@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.standalone.peer.DriveBytes;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -74,14 +76,13 @@ class UpIT {
     @Test
     void objectsSurviveARestart() throws Exception {
         Path data = folder.resolve("data");
-        EnvFile before;
-        try (Up up = Up.ready(data);
-                S3Client s3 = up.s3()) {
+        Map<String, String> before;
+        try (Instance up = Instance.up(data, Map.of());
+                S3Client s3 = up.client()) {
             before = up.env();
-            assertThat(PosixFilePermissions.toString(
-                            Files.getPosixFilePermissions(up.folder().env())))
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(new DataFolder(up.data()).env())))
                     .isEqualTo("rw-------");
-            assertThat(Files.readString(up.folder().pid())).isEqualTo(up.pid() + "\n");
+            assertThat(Files.readString(new DataFolder(up.data()).pid())).isEqualTo(up.pid() + "\n");
             var _ = s3.createBucket(create -> create.bucket(BUCKET));
             put(s3, "small", bytes(1, 100));
             put(s3, "a/large", bytes(2, LARGE));
@@ -90,7 +91,7 @@ class UpIT {
             assertThat(get(s3, "a/large")).isEqualTo(bytes(2, LARGE));
             assertThat(keys(s3)).containsExactly("a/empty", "a/large", "small");
             assertThat(health(up)).contains("\"status\":\"UP\"");
-            assertThat(Files.readString(up.folder().log()))
+            assertThat(up.log())
                     .as("use of the generated contexts, for a fast start")
                     .contains("Starting AOT-processed GatewayApplication");
             secondStartIsRefused(up);
@@ -101,8 +102,8 @@ class UpIT {
         assertThat(stopped.env()).doesNotExist();
         assertThat(stopped.postgres().resolve("data/postmaster.pid")).doesNotExist();
 
-        try (Up up = Up.ready(data, Map.of("ANVIL_HISTORY_RETENTION", "0s"));
-                S3Client s3 = up.s3()) {
+        try (Instance up = Instance.up(data, Map.of("ANVIL_HISTORY_RETENTION", "0s", "ANVIL_RECLAIM_DELAY", "1s"));
+                S3Client s3 = up.client()) {
             for (String name :
                     List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "JWT_SECRET", "GLOBAL_DATABASE_URL")) {
                 assertThat(up.env().get(name)).as(name).isEqualTo(before.get(name));
@@ -118,7 +119,7 @@ class UpIT {
     }
 
     /** The stop begins after half of the body was sent. The other half follows during the stop. */
-    private static void runningPutCompletesDuringTheStop(Up up, S3Client s3) throws Exception {
+    private static void runningPutCompletesDuringTheStop(Instance up, S3Client s3) throws Exception {
         HeldBody body = new HeldBody(bytes(3, LARGE));
         FutureTask<Boolean> put = new FutureTask<>(() -> s3.putObject(
                         request -> request.bucket(BUCKET).key("slow"), RequestBody.fromInputStream(body, LARGE))
@@ -126,29 +127,29 @@ class UpIT {
                 .isEmpty());
         Thread.ofVirtual().start(put);
         assertThat(body.awaitHalf()).as("the first half of the body was read").isTrue();
-        up.terminate();
+        up.signal("TERM");
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (Files.exists(up.folder().env()) && System.nanoTime() < end) {
+        while (Files.exists(new DataFolder(up.data()).env()) && System.nanoTime() < end) {
             LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
         }
-        assertThat(up.folder().env()).doesNotExist();
+        assertThat(new DataFolder(up.data()).env()).doesNotExist();
         body.release();
         assertThat(put.get(30, TimeUnit.SECONDS)).isFalse();
-        assertThat(up.exitCode()).isEqualTo(TERMINATED);
+        assertThat(up.process().exitCode()).isEqualTo(TERMINATED);
         assertThat(up.output()).contains("anvil stopped");
     }
 
-    private static void secondStartIsRefused(Up running) throws Exception {
-        Up second = Up.launched(running.folder().root(), Map.of());
-        assertThat(second.exitCode()).isEqualTo(1);
+    private static void secondStartIsRefused(Instance running) throws Exception {
+        Tool.Outcome second = running.anvil("up");
+        assertThat(second.status()).isEqualTo(1);
         assertThat(second.output()).contains("already running", String.valueOf(running.pid()), "anvil down --data");
-        assertThat(running.folder().env()).exists();
+        assertThat(new DataFolder(running.data()).env()).exists();
     }
 
-    private static String health(Up up) throws IOException, InterruptedException {
+    private static String health(Instance up) throws IOException, InterruptedException {
         try (HttpClient client = HttpClient.newHttpClient()) {
             return client.send(
-                            HttpRequest.newBuilder(URI.create(up.env("ANVIL_MANAGEMENT") + "/actuator/health"))
+                            HttpRequest.newBuilder(URI.create(up.value("ANVIL_MANAGEMENT") + "/actuator/health"))
                                     .build(),
                             HttpResponse.BodyHandlers.ofString())
                     .body();
@@ -156,7 +157,7 @@ class UpIT {
     }
 
     /** A deletion first changes the catalogue. The shards are deleted when no reader can need them any more. */
-    private static void awaitEmptyDrives(Up up) throws IOException {
+    private static void awaitEmptyDrives(Instance up) throws IOException {
         long end = System.nanoTime() + RECLAIMED_WITHIN.toNanos();
         long left = liveBytes(up);
         while (left > 0 && System.nanoTime() < end) {
@@ -166,8 +167,8 @@ class UpIT {
         assertThat(left).as("bytes of objects on the drives").isZero();
     }
 
-    private static long liveBytes(Up up) throws IOException {
-        return DriveBytes.of(EnvFile.read(up.folder().services()), up.env("ANVIL_CLUSTER_SECRET"));
+    private static long liveBytes(Instance up) throws IOException {
+        return DriveBytes.of(EnvFile.read(new DataFolder(up.data()).services()), up.value("ANVIL_CLUSTER_SECRET"));
     }
 
     @Test
@@ -176,8 +177,8 @@ class UpIT {
         Path data = folder.resolve("data");
         Map<String, Long> acknowledged = new ConcurrentHashMap<>();
         Map<String, Long> tried = new ConcurrentHashMap<>();
-        Up up = Up.ready(data);
-        try (S3Client s3 = up.s3()) {
+        Instance up = Instance.up(data, Map.of());
+        try (S3Client s3 = up.client()) {
             var _ = s3.createBucket(create -> create.bucket(BUCKET));
             CountDownLatch enough = new CountDownLatch(WRITERS);
             List<Thread> writers = new ArrayList<>();
@@ -194,8 +195,8 @@ class UpIT {
             }
         }
         assertThat(acknowledged).isNotEmpty();
-        try (Up again = Up.ready(data);
-                S3Client s3 = again.s3()) {
+        try (Instance again = Instance.up(data, Map.of());
+                S3Client s3 = again.client()) {
             List<String> listed = keys(s3);
             assertThat(listed).containsAll(acknowledged.keySet());
             assertThat(tried.keySet()).containsAll(listed);

@@ -35,21 +35,23 @@ class ApplicationsIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     static Path folder;
 
-    private static Instance instance;
+    private static ProxiedInstance instance;
 
     @BeforeAll
     static void start() throws Exception {
-        instance = new Instance(folder);
+
         // Some programs run as a user of their own.
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.createDirectories(OUTPUTS);
         install("harness", List.of("debian:curl", "debian:nginx", "debian:openssl"));
-        instance.start();
+        instance = ProxiedInstance.start(folder);
     }
 
     @AfterAll
-    static void stop() throws InterruptedException {
-        instance.stop();
+    static void stop() {
+        if (instance != null) {
+            instance.close();
+        }
     }
 
     static List<Program> programs() throws IOException {

@@ -1,5 +1,6 @@
 package dev.anvil.applications;
 
+import dev.anvil.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** A page in {@code docs/applications}. */
 record Page(String fileName) {
-    static final Path FOLDER = Program.REPOSITORY.resolve("docs/applications");
+    static final Path FOLDER = Checkout.root().resolve("docs/applications");
 
     private static final Pattern TITLED_BLOCK =
             Pattern.compile("^```\\w+ title=\"([^\"]+)\"\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);

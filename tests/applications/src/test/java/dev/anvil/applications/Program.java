@@ -24,8 +24,6 @@ record Program(
     /** Maven runs the tests in the folder of the module. */
     static final Path MODULE = Path.of("").toAbsolutePath();
 
-    static final Path REPOSITORY = MODULE.resolve("../..").normalize();
-
     enum Part {
         QUICK,
         LONG

@@ -2,6 +2,7 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class AccessLogCollectorIT {
 
     @Test
     void requestsAreRecorded() {
-        try (AllInOne suite = AllInOne.up(folder.resolve("data"), Map.of());
+        try (Instance suite = Instance.up(folder.resolve("data"), Map.of());
                 S3Client s3 = suite.client()) {
             s3.createBucket(b -> b.bucket(BUCKET));
             s3.createBucket(b -> b.bucket(LOGS));

@@ -3,8 +3,13 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.cluster.peer.OperatorChanges;
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.ChildProcess;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Suite;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -55,7 +60,7 @@ class AllInOneIT extends EndToEndChecks {
 
     @BeforeAll
     static void up() {
-        suite = AllInOne.up(
+        suite = Instance.up(
                 folder.resolve("data"),
                 Map.of(
                         "ANVIL_HISTORY_RETENTION",
@@ -272,28 +277,21 @@ class AllInOneIT extends EndToEndChecks {
     }
 
     private static void killWhenStalled(StallingRelay relay, List<String> arguments) throws Exception {
-        Process process = command(relay, arguments)
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("killed.out").toFile())
-                .start();
+        ChildProcess client = new Tool(folder, environment()).start(command(relay, arguments));
         relay.awaitStall();
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly().waitFor();
+        client.kill();
         relay.cut();
     }
 
     private static Tool.Outcome through(StallingRelay relay, List<String> arguments) {
-        ProcessBuilder builder = command(relay, arguments);
-        return new Tool(Repository.root(), environment()).run(builder.command());
+        return new Tool(folder, environment()).run(command(relay, arguments));
     }
 
-    private static ProcessBuilder command(StallingRelay relay, List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of(Repository.anvil()));
+    private static List<String> command(StallingRelay relay, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of(Checkout.anvil()));
         command.addAll(arguments);
         command.addAll(List.of("--endpoint", relay.address()));
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().putAll(environment());
-        return builder;
+        return command;
     }
 
     /** The state of unfinished uploads is stored in a separate folder. */

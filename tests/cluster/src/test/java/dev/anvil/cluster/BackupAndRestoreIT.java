@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
@@ -53,7 +54,7 @@ class BackupAndRestoreIT {
                 PostgresServer.create(folder.resolve("dumped-postgres")).start()) {
             createDatabases(server);
             // Objects that were deleted after the backup are lost, because their shards are deleted.
-            try (AllInOne suite = suite(old, server, "1s");
+            try (Instance suite = suite(old, server, "1s");
                     S3Client s3 = suite.client()) {
                 s3.createBucket(b -> b.bucket(BUCKET));
                 put(s3, "in-snapshot");
@@ -87,7 +88,7 @@ class BackupAndRestoreIT {
                     "-d",
                     server.connection(name),
                     dumps.resolve(name + ".dump").toString()));
-            try (AllInOne suite = suite(fresh, server, "1s");
+            try (Instance suite = suite(fresh, server, "1s");
                     S3Client s3 = suite.client()) {
                 requireAll(s3, "before");
                 for (int size : SIZES) {
@@ -147,7 +148,7 @@ class BackupAndRestoreIT {
                     "archive_command = 'test ! -f " + archive + "/%f && cp %p " + archive + "/%f'");
             server.start();
             createDatabases(server);
-            try (AllInOne suite = suite(old, server, "1s");
+            try (Instance suite = suite(old, server, "1s");
                     S3Client s3 = suite.client()) {
                 s3.createBucket(b -> b.bucket(BUCKET));
                 put(s3, "before");
@@ -171,7 +172,7 @@ class BackupAndRestoreIT {
                     "recovery has ended",
                     Duration.ofSeconds(30),
                     () -> server.ask("select pg_is_in_recovery()").equals("f"));
-            try (AllInOne suite = suite(fresh, server, "1s");
+            try (Instance suite = suite(fresh, server, "1s");
                     S3Client s3 = suite.client()) {
                 requireAll(s3, "before");
                 requireAll(s3, "after");
@@ -180,8 +181,8 @@ class BackupAndRestoreIT {
         }
     }
 
-    private static AllInOne suite(Path data, PostgresServer server, String reclaimDelay) {
-        return AllInOne.up(
+    private static Instance suite(Path data, PostgresServer server, String reclaimDelay) {
+        return Instance.up(
                 data,
                 Map.of(
                         "GLOBAL_DATABASE_URL",
@@ -248,11 +249,11 @@ class BackupAndRestoreIT {
     /** The results of the verification. */
     private record Counts(long blobs, long reduced, long lost, long orphaned) {}
 
-    private static String verify(AllInOne suite) {
+    private static String verify(Instance suite) {
         return suite.anvil("admin", "verify", "--json").output();
     }
 
-    private static Counts counts(AllInOne suite) {
+    private static Counts counts(Instance suite) {
         String found = verify(suite);
         return new Counts(sum(found, "total"), sum(found, "reduced"), sum(found, "lost"), sum(found, "orphaned"));
     }

@@ -1,5 +1,8 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.FreePorts;
+import dev.anvil.testkit.Suite;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -44,7 +47,7 @@ final class BehindProxy implements Suite {
             ProxyKind kind, Path folder, Suite suite, ProxyKind.Gateways gateways, TestCertificate certificate) {
         try {
             Files.createDirectories(folder);
-            int port = Repository.freePort();
+            int port = FreePorts.one();
             List<String> command = kind.prepare(folder, port, gateways, certificate);
             Path log = folder.resolve("proxy.log");
             ProcessBuilder builder =

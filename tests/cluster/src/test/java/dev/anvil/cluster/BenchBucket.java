@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Suite;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

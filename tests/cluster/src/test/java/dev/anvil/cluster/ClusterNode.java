@@ -6,19 +6,19 @@ import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.Rebalancing;
-import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.Suite;
+import dev.anvil.testkit.Tool;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -27,15 +27,13 @@ final class ClusterNode implements Suite {
     /** Six JVMs must run on one machine. */
     private static final String JAVA_OPTS = "-Xmx192m -Xms32m -XX:MaxDirectMemorySize=96m -XX:TieredStopAtLevel=1";
 
-    private static final Duration START_LIMIT = Duration.ofMinutes(6);
-
     private final Path data;
     private final List<String> prefix;
-    private final List<String> options = new ArrayList<>();
+    private final List<String> options;
     private final String clusterAddress;
     private final Map<String, String> environment;
-    private Path checkout = Repository.root();
-    private @Nullable Process process;
+    private Path checkout = Checkout.root();
+    private @Nullable Instance instance;
     private Map<String, String> env = Map.of();
     private @Nullable GatewayConnection server;
 
@@ -47,13 +45,8 @@ final class ClusterNode implements Suite {
     ClusterNode(Path data, Map<String, String> environment, String address, List<String> prefix, String... more) {
         this.data = data;
         this.prefix = List.copyOf(prefix);
-        this.clusterAddress = "/ip4/" + address + "/udp/" + Repository.freePort() + "/quic-v1";
-        options.addAll(List.of("--api", address + ":" + Repository.freePort()));
-        options.addAll(List.of("--s3", address + ":" + Repository.freePort()));
-        options.addAll(List.of("--management", address + ":" + Repository.freePort()));
-        options.addAll(List.of("--console", "off"));
-        options.addAll(List.of("--cluster", clusterAddress));
-        options.addAll(List.of(more));
+        this.options = Instance.withFreePorts(address, more);
+        this.clusterAddress = options.get(options.indexOf("--cluster") + 1);
         this.environment = new HashMap<>(environment);
         this.environment.putIfAbsent("ANVIL_JAVA_OPTS", JAVA_OPTS);
         this.environment.putIfAbsent("ENABLE_MDNS", "false");
@@ -80,55 +73,19 @@ final class ClusterNode implements Suite {
 
     /** Starts the node without waiting until it is ready. */
     ClusterNode launch() {
-        try {
-            Files.createDirectories(data);
-            Files.deleteIfExists(data.resolve("anvil.env"));
-            List<String> command = new ArrayList<>(prefix);
-            command.addAll(List.of(checkout.resolve("anvil").toString(), "up", "--data", data.toString()));
-            command.addAll(options);
-            ProcessBuilder builder = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectInput(new File("/dev/null"))
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
-            builder.environment().putAll(environment);
-            process = builder.start();
-            return this;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        List<String> command = new ArrayList<>(prefix);
+        command.addAll(List.of(checkout.resolve("anvil").toString(), "up", "--data", data.toString()));
+        command.addAll(options);
+        instance = Instance.launch(command, data, environment);
+        return this;
     }
 
-    private Path log() {
-        return data.resolve("up.out");
-    }
-
-    private Process process() {
-        if (process == null) {
-            throw new IllegalStateException(data + " was never started");
-        }
-        return process;
-    }
-
-    private ChildProcess child() {
-        return new ChildProcess(process(), "anvil up");
+    private Instance instance() {
+        return Objects.requireNonNull(instance, () -> data + " was never started");
     }
 
     ClusterNode awaitReady() {
-        long end = System.nanoTime() + START_LIMIT.toNanos();
-        try {
-            while (!Files.exists(data.resolve("anvil.env"))) {
-                if (process().waitFor(50, TimeUnit.MILLISECONDS) || System.nanoTime() > end) {
-                    process().destroyForcibly();
-                    throw new AssertionError("anvil up did not get ready:\n" + Files.readString(log()));
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for anvil up", e);
-        }
-        env = EnvFile.read(data.resolve("anvil.env"));
+        env = instance().awaitReady().env();
         closeServer();
         return this;
     }
@@ -184,25 +141,22 @@ final class ClusterNode implements Suite {
 
     @Override
     public Tool.Outcome anvil(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(Repository.anvil()));
-        command.addAll(List.of(arguments));
-        command.addAll(List.of("--data", data.toString()));
-        return new Tool(Repository.root(), Map.of()).run(command);
+        return instance().anvil(arguments);
     }
 
     /** Kills the process without a shutdown, like a power failure. */
     void kill() {
         closeServer();
-        child().kill();
+        instance().kill();
     }
 
     /** Returns the memory and CPU time of the process. */
     Footprint footprint() {
-        return Footprint.of(process().toHandle());
+        return Footprint.of(instance().process().process().toHandle());
     }
 
     long pid() {
-        return process().pid();
+        return instance().pid();
     }
 
     /** Returns the UDP ports that the process uses. */
@@ -218,14 +172,14 @@ final class ClusterNode implements Suite {
     }
 
     void signal(String name) {
-        child().signal(name);
+        instance().signal(name);
     }
 
     @Override
     public void close() {
         closeServer();
-        if (process != null) {
-            child().stop();
+        if (instance != null) {
+            instance.close();
         }
     }
 

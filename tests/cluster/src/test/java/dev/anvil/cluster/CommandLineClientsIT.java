@@ -3,8 +3,10 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,11 +26,11 @@ class CommandLineClientsIT {
     @TempDir
     static Path folder;
 
-    private static AllInOne suite;
+    private static Instance suite;
 
     @BeforeAll
     static void up() throws IOException {
-        suite = AllInOne.up(folder.resolve("data"), Map.of());
+        suite = Instance.up(folder.resolve("data"), Map.of());
         Path tree = Files.createDirectories(folder.resolve("tree/deep er/ünïcode"));
         List<String> names =
                 List.of("plain.txt", "with space.txt", "plus+and%.txt", "deep er/x.bin", "deep er/ünïcode/y.bin");

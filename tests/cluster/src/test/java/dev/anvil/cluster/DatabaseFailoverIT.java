@@ -3,6 +3,7 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ class DatabaseFailoverIT {
                     () -> primary.ask("select sync_state from pg_stat_replication")
                             .equals("sync"));
             String hosts = "postgres://postgres:postgres@127.0.0.1:" + primary.port() + ",127.0.0.1:" + standby.port();
-            try (AllInOne suite = AllInOne.up(
+            try (Instance suite = Instance.up(
                             folder.resolve("data"),
                             Map.of(
                                     "GLOBAL_DATABASE_URL", hosts + "/anvil_global",

@@ -2,6 +2,7 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
@@ -44,7 +45,7 @@ class DatabaseOutageIT {
 
     @Test
     void requestsFailFastAndRecoverAfterAnOutage() throws Exception {
-        try (AllInOne suite = AllInOne.up(folder.resolve("data"), Map.of());
+        try (Instance suite = Instance.up(folder.resolve("data"), Map.of());
                 S3Client s3 = ClientWithoutRetries.of(suite)) {
             s3.createBucket(b -> b.bucket("outage"));
             try (ExecutorService writers = Executors.newFixedThreadPool(WRITERS)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.cluster.peer.DriveStates;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
@@ -56,13 +57,13 @@ class DisconnectsIT {
     void interruptedUploadsLeaveNothingBehind() throws Exception {
         long seed = Seed.value();
         Path data = folder.resolve("data");
-        try (AllInOne suite = AllInOne.up(
+        try (Instance suite = Instance.up(
                         data, Map.of("ANVIL_STORAGE_SEGMENT_SIZE", "1MB", "ANVIL_STORAGE_OPEN_SHARD_LIMIT", "10s"));
                 S3Client s3 = suite.client();
                 S3Presigner presigner = suite.presigner();
                 GatewayConnection server = server(suite);
                 DriveStates states = new DriveStates(
-                        EnvFile.read(data.resolve("services.env")).getOrDefault("STORAGE_NODE", ""),
+                        suite.variablesIn("services.env").getOrDefault("STORAGE_NODE", ""),
                         suite.value("ANVIL_CLUSTER_SECRET"))) {
             s3.createBucket(b -> b.bucket("broken"));
             StoredObjects kept = new StoredObjects("broken");
@@ -91,7 +92,7 @@ class DisconnectsIT {
         }
     }
 
-    private static GatewayConnection server(AllInOne suite) {
+    private static GatewayConnection server(Instance suite) {
         URI api = suite.apiEndpoint();
         return new GatewayConnection(
                 api.getHost(),

@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Suite;
 import org.junit.jupiter.api.Test;
 
 /** Checks for every suite, whether it runs in one process or in separate ones. */

@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Set;
@@ -17,7 +18,7 @@ final class ExplainedMetrics {
 
     /** Returns those of Anvil's metrics among the names that the document does not describe. */
     static Set<String> missing(Stream<String> names) throws IOException {
-        String document = Files.readString(Repository.root().resolve("docs/operations/monitoring.md"));
+        String document = Files.readString(Checkout.root().resolve("docs/operations/monitoring.md"));
         return names.filter(name -> name.startsWith("anvil_"))
                 .map(name -> SUFFIX.matcher(name).replaceAll(""))
                 .filter(name -> !document.contains("| `" + name + "` |"))

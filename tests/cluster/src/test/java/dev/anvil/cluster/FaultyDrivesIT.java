@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.TaskCounts;
 import dev.anvil.cluster.peer.DriveStates;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
@@ -82,7 +83,7 @@ class FaultyDrivesIT {
     private static final SplittableRandom RANDOM = random();
     private static FaultyFiles files;
     private static DriveFolders drives;
-    private static AllInOne suite;
+    private static Instance suite;
     private static S3Client s3;
     private static GatewayConnection server;
     private static Meters meters;
@@ -106,7 +107,7 @@ class FaultyDrivesIT {
     }
 
     private static void start() {
-        suite = AllInOne.up(folder.resolve("data"), files.environment(SETTINGS));
+        suite = Instance.up(folder.resolve("data"), files.environment(SETTINGS));
         s3 = suite.client();
         URI api = suite.apiEndpoint();
         server = new GatewayConnection(
@@ -117,7 +118,7 @@ class FaultyDrivesIT {
                 suite.value("AWS_SECRET_ACCESS_KEY"));
         meters = new Meters(suite);
         states = new DriveStates(
-                EnvFile.read(folder.resolve("data/services.env")).getOrDefault("STORAGE_NODE", ""),
+                suite.variablesIn("services.env").getOrDefault("STORAGE_NODE", ""),
                 suite.value("ANVIL_CLUSTER_SECRET"));
     }
 

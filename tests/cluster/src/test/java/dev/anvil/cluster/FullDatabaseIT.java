@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -56,7 +58,7 @@ class FullDatabaseIT {
     @Test
     void fullDiskPermitsDeletionsAndTheNextStart() throws Exception {
         StoredObjects objects = new StoredObjects(BUCKET);
-        AllInOne suite = AllInOne.up(root.resolve("data"), Map.of());
+        Instance suite = Instance.up(root.resolve("data"), Map.of());
         try (S3Client s3 = suite.client()) {
             objects.createBucket(s3);
             s3.createBucket(b -> b.bucket("versioned").objectLockEnabledForBucket(true));
@@ -91,7 +93,7 @@ class FullDatabaseIT {
         }
         suite.kill();
 
-        try (AllInOne restarted = AllInOne.up(root.resolve("data"), Map.of());
+        try (Instance restarted = Instance.up(root.resolve("data"), Map.of());
                 S3Client s3 = restarted.client()) {
             objects.allReadBack(s3, "after a start with a full disk");
             for (int i = 2; i < 50; i++) {
@@ -123,7 +125,7 @@ class FullDatabaseIT {
         return refusal == null ? 200 : refusal.statusCode();
     }
 
-    private static HttpResponse<String> ready(AllInOne suite) throws IOException, InterruptedException {
+    private static HttpResponse<String> ready(Instance suite) throws IOException, InterruptedException {
         URI uri = suite.s3Endpoint().resolve("/ready");
         return HttpClient.newHttpClient()
                 .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());

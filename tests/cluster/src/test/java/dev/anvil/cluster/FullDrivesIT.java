@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +51,7 @@ class FullDrivesIT {
     void historyYieldsItsSpaceBeforeAWriteIsRefused() {
         Map<String, String> settings = Map.of(
                 "ANVIL_STORAGE_SEGMENT_SIZE", "1MB", "ANVIL_STORAGE_RESERVE", "24MB", "ANVIL_RECLAIM_DELAY", "1s");
-        try (AllInOne suite = AllInOne.up(folder.resolve("data"), settings);
+        try (Instance suite = Instance.up(folder.resolve("data"), settings);
                 S3Client s3 = suite.client()) {
             s3.createBucket(b -> b.bucket("full"));
             StoredObjects objects = new StoredObjects("full");
@@ -72,7 +74,7 @@ class FullDrivesIT {
     void fullDrivesServeReadsAndDeletions() {
         Map<String, String> settings = Map.of(
                 "ANVIL_STORAGE_SEGMENT_SIZE", "1MB", "ANVIL_STORAGE_RESERVE", "24MB", "ANVIL_RECLAIM_DELAY", "1s");
-        try (AllInOne suite = AllInOne.up(folder.resolve("data"), settings);
+        try (Instance suite = Instance.up(folder.resolve("data"), settings);
                 S3Client s3 = suite.client()) {
             s3.createBucket(b -> b.bucket("full"));
             StoredObjects objects = new StoredObjects("full");

@@ -2,6 +2,7 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
@@ -34,7 +35,7 @@ class GlobalDatabaseOutageIT {
     void cachedEntriesAreUsedUntilTheirLimit() throws Exception {
         try (EmbeddedPostgres postgres = ClusterDatabases.start();
                 StallingRelay global = new StallingRelay(postgres.getPort());
-                AllInOne suite = AllInOne.up(folder.resolve("data"), settings(postgres, global));
+                Instance suite = Instance.up(folder.resolve("data"), settings(postgres, global));
                 S3Client s3 = ClientWithoutRetries.of(suite)) {
             s3.createBucket(b -> b.bucket("known"));
             s3.putObject(b -> b.bucket("known").key("before"), RequestBody.fromString("before"));

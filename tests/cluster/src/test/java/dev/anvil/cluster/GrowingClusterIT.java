@@ -3,9 +3,11 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.client.NodeInfo;
+import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -129,7 +131,7 @@ class GrowingClusterIT {
         }
         // No process listens at this address. The node works because it connects to the others, but later nodes cannot
         // connect to it.
-        second.set("PUBLIC_CLUSTER_ADDRS", "/ip4/127.0.0.1/udp/" + Repository.freePort() + "/quic-v1");
+        second.set("PUBLIC_CLUSTER_ADDRS", "/ip4/127.0.0.1/udp/" + FreePorts.one() + "/quic-v1");
         second.up();
         Waiting.until(
                 "the node is up again",

@@ -3,6 +3,8 @@ package dev.anvil.cluster;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.nio.file.Files;
@@ -87,7 +89,7 @@ class GrowthSpeedIT {
     @Test
     void ratesBySizeOfTheBucketAndByClients() throws Exception {
         // Other tests limit the compiler of the JVM.
-        try (AllInOne anvil = AllInOne.up(folder, Map.of("ANVIL_JAVA_OPTS", ""));
+        try (Instance anvil = Instance.up(folder, Map.of());
                 Connection catalogue = new RegionalDatabase(anvil).connect()) {
             List<BenchBucket> buckets = fillWhileWarmingUp(anvil, catalogue);
             List<Load> bySize = buckets.stream()
@@ -113,12 +115,12 @@ class GrowthSpeedIT {
                             .map(load -> new RateChart.Point(load.clients(), requireNonNull(rates.get(load))))
                             .toList());
             Files.writeString(
-                    Repository.root().resolve("docs/images/growth.svg"),
+                    Checkout.root().resolve("docs/images/growth.svg"),
                     RateChart.svg(WORKLOADS, List.of(sizes, clients)));
         }
     }
 
-    private static List<BenchBucket> fillWhileWarmingUp(AllInOne anvil, Connection catalogue) throws Exception {
+    private static List<BenchBucket> fillWhileWarmingUp(Instance anvil, Connection catalogue) throws Exception {
         BenchBucket originals = new BenchBucket(anvil, "originals", ORIGINALS, OBJECT_BYTES).upload();
         Location source = locate(catalogue, "object-000000000");
         Set<String> partitions = new HashSet<>();

@@ -7,8 +7,10 @@ import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.CreateSnapshotRequest;
 import dev.anvil.api.v1.GetAccessTokenRequest;
 import dev.anvil.api.v1.HistoryServiceGrpc;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
@@ -55,13 +57,13 @@ class HistoryApiIT {
     @TempDir
     static Path folder;
 
-    private static AllInOne suite;
+    private static Instance suite;
     private static S3Client s3;
     private static HttpClient http;
 
     @BeforeAll
     static void start() {
-        suite = AllInOne.up(folder.resolve("data"), Map.of());
+        suite = Instance.up(folder.resolve("data"), Map.of());
         s3 = suite.client();
         http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     }

@@ -2,8 +2,10 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.URI;
@@ -38,11 +40,11 @@ class JoinIT {
 
     private Tool.Outcome anvil(Namespaces machines, int machine, String... arguments) {
         List<String> command = new ArrayList<>(machines.prefix(machine));
-        command.add(Repository.anvil());
+        command.add(Checkout.anvil());
         command.addAll(List.of(arguments));
         command.addAll(List.of("--data", data(machine)));
         return new Tool(
-                        Repository.root(),
+                        Checkout.root(),
                         Map.of(
                                 "ANVIL_JAVA_OPTS",
                                 JAVA_OPTS,

@@ -2,6 +2,7 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Suite;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

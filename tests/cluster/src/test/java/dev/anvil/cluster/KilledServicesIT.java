@@ -9,6 +9,8 @@ import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.TaskCounts;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Suite;
+import dev.anvil.testkit.Tool;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -2,8 +2,10 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Suite;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -28,7 +30,7 @@ class LargeObjectIT {
     @Test
     void objectMayBeLargerThanTheMemory() throws Exception {
         Path file = RandomBytes.file(folder.resolve("large"), 5, BYTES);
-        try (Suite suite = AllInOne.up(folder.resolve("data"), Map.of("ANVIL_JAVA_OPTS", "-Xmx384m"));
+        try (Suite suite = Instance.up(folder.resolve("data"), Map.of("ANVIL_JAVA_OPTS", "-Xmx384m"));
                 S3Client s3 = suite.client()) {
             s3.createBucket(b -> b.bucket("large"));
             s3.putObject(b -> b.bucket("large").key("one"), RequestBody.fromFile(file));

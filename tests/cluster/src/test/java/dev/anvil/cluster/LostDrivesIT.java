@@ -3,6 +3,7 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
@@ -44,7 +45,7 @@ class LostDrivesIT {
 
     @BeforeAll
     static void putObjects() {
-        try (AllInOne suite = up();
+        try (Instance suite = up();
                 S3Client s3 = suite.client()) {
             s3.createBucket(b -> b.bucket("kept"));
             for (int size : SIZES) {
@@ -65,7 +66,7 @@ class LostDrivesIT {
     void anyTwoDrivesMayBeLostAtTheStart() throws IOException {
         for (List<Integer> pair : somePairs()) {
             try (Missing missing = new Missing(pair);
-                    AllInOne suite = up();
+                    Instance suite = up();
                     S3Client s3 = suite.client()) {
                 allReadBack(s3, "without drives " + missing.drives);
                 // This object is not kept, because some of its shards are on the empty replacement drives, which are
@@ -82,7 +83,7 @@ class LostDrivesIT {
     @Test
     @Order(2)
     void anyTwoDrivesMayBeLostWhileRunning() throws IOException {
-        try (AllInOne suite = up();
+        try (Instance suite = up();
                 S3Client s3 = suite.client()) {
             allReadBack(s3, "with all drives again");
             try (Missing missing = new Missing(List.of(2, 5))) {
@@ -95,14 +96,14 @@ class LostDrivesIT {
     @Order(3)
     void threeLostDrivesFailFast() throws IOException {
         try (Missing missing = new Missing(List.of(1, 3, 5));
-                AllInOne suite = up();
+                Instance suite = up();
                 S3Client s3 = suite.client()) {
             assertThat(missing.drives).hasSize(3);
             String sharded = "size-" + (1 << 20) + "-0";
             assertThatThrownBy(() -> s3.getObjectAsBytes(b -> b.bucket("kept").key(sharded)))
                     .isInstanceOf(SdkException.class);
         }
-        try (AllInOne suite = up();
+        try (Instance suite = up();
                 S3Client s3 = suite.client()) {
             allReadBack(s3, "after the drives returned");
         }
@@ -119,8 +120,8 @@ class LostDrivesIT {
         return pairs.subList(0, Integer.getInteger("anvil.lost-pairs", 1));
     }
 
-    private static AllInOne up() {
-        return AllInOne.up(folder.resolve("data"), Map.of());
+    private static Instance up() {
+        return Instance.up(folder.resolve("data"), Map.of());
     }
 
     private static void put(S3Client s3, String key, byte[] bytes) {

@@ -3,8 +3,13 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.FreePorts;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Suite;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -70,7 +75,7 @@ class MonitoringIT {
     void dashboardsWorkForASingleProcess() throws Exception {
         assumeTrue(Tool.isInstalled("prometheus"), "prometheus is not installed (Debian: apt install prometheus)");
         Path own = Files.createDirectories(folder.resolve("process"));
-        try (AllInOne suite = AllInOne.up(own.resolve("suite"), QUICK)) {
+        try (Instance suite = Instance.up(own.resolve("suite"), QUICK)) {
             String all = file("prometheus.yml");
             check(
                     suite,
@@ -83,7 +88,7 @@ class MonitoringIT {
     }
 
     private void check(Suite suite, Path own, String config) throws Exception {
-        int port = Repository.freePort();
+        int port = FreePorts.one();
         Process prometheus = prometheus(own, config, port);
         try {
             TreeSet<String> silent = new TreeSet<>(expressions());
@@ -144,11 +149,11 @@ class MonitoringIT {
     }
 
     private static String file(String name) throws IOException {
-        return Files.readString(Repository.root().resolve("deploy/monitoring").resolve(name));
+        return Files.readString(Checkout.root().resolve("deploy/monitoring").resolve(name));
     }
 
     private static List<String> expressions() throws IOException {
-        try (Stream<Path> dashboards = Files.list(Repository.root().resolve("deploy/monitoring/dashboards"))) {
+        try (Stream<Path> dashboards = Files.list(Checkout.root().resolve("deploy/monitoring/dashboards"))) {
             return dashboards
                     .flatMap(dashboard -> EXPRESSION.matcher(read(dashboard)).results())
                     .map(found -> found.group(1).replace("\\\"", "\"").replace("$__rate_interval", "30s"))

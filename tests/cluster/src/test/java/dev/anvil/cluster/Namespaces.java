@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Tool;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
@@ -44,7 +45,7 @@ class NotificationsIT {
         webhook.start();
         String url = "url=http://127.0.0.1:" + webhook.getAddress().getPort() + "/events";
         Path token = Files.writeString(folder.resolve("token"), "secret-token\n");
-        try (AllInOne suite = AllInOne.up(folder.resolve("data"), Map.of());
+        try (Instance suite = Instance.up(folder.resolve("data"), Map.of());
                 S3Client s3 = suite.client()) {
             assertThat(suite.anvil("admin", "settings", "set", "webhook/shop", "url=ftp://example.com")
                             .output())

@@ -1,5 +1,8 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.FreePorts;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,7 +35,7 @@ final class PostgresServer implements AutoCloseable {
     private PostgresServer(Path data, int port) {
         this.data = data;
         this.port = port;
-        this.tool = new Tool(Repository.root(), Map.of("PGPASSWORD", PASSWORD, "PGCONNECT_TIMEOUT", "10"));
+        this.tool = new Tool(Checkout.root(), Map.of("PGPASSWORD", PASSWORD, "PGCONNECT_TIMEOUT", "10"));
     }
 
     static boolean isInstalled() {
@@ -54,7 +57,7 @@ final class PostgresServer implements AutoCloseable {
 
     /** Creates an empty server without starting it. */
     static PostgresServer create(Path data) {
-        PostgresServer server = new PostgresServer(data, Repository.freePort());
+        PostgresServer server = new PostgresServer(data, FreePorts.one());
         Path password = data.resolveSibling(data.getFileName() + ".password");
         try {
             Files.writeString(password, PASSWORD);
@@ -77,7 +80,7 @@ final class PostgresServer implements AutoCloseable {
 
     /** Copies another server with {@code pg_basebackup}, without starting the copy. */
     static PostgresServer copyOf(PostgresServer other, Path data, String... options) {
-        PostgresServer server = new PostgresServer(data, Repository.freePort());
+        PostgresServer server = new PostgresServer(data, FreePorts.one());
         List<String> arguments =
                 new ArrayList<>(List.of("-d", other.connection("postgres"), "-D", data.toString(), "-X", "stream"));
         arguments.addAll(List.of("--checkpoint=fast"));
@@ -88,7 +91,7 @@ final class PostgresServer implements AutoCloseable {
 
     /** Uses an earlier copy as the only server. */
     static PostgresServer restored(Path data) {
-        return new PostgresServer(data, Repository.freePort());
+        return new PostgresServer(data, FreePorts.one());
     }
 
     void configure(String... lines) {

@@ -2,8 +2,11 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Suite;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +52,7 @@ class PreviousVersionsIT {
                 .run("tar", "-xJf", archive.toString(), "-C", data.toString())
                 .succeeded();
 
-        try (Suite suite = AllInOne.up(data, Map.of());
+        try (Suite suite = Instance.up(data, Map.of());
                 S3Client s3 = suite.client()) {
             assertThat(content(s3, "small.txt")).isEqualTo("second\n");
             assertThat(content(s3, "encrypted.txt")).isEqualTo("second\n");

@@ -12,8 +12,10 @@ import dev.anvil.api.v1.ObjectMetadata;
 import dev.anvil.api.v1.ObjectServiceGrpc;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.api.v1.PutObjectResponse;
+import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.GrpcSslContexts;
@@ -198,7 +200,7 @@ class ProxyIT {
 
     /** Runs the command {@code anvil}, which trusts the certificate of the proxy by a setting. */
     private static String byCommand(BehindProxy proxy, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(Repository.anvil()));
+        List<String> command = new ArrayList<>(List.of(Checkout.anvil()));
         command.addAll(List.of(arguments));
         command.addAll(List.of("--ca-file", certificate.certificate().toString()));
         Map<String, String> environment = Map.of(

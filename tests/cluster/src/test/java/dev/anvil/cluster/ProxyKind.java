@@ -1,5 +1,7 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -135,7 +137,7 @@ enum ProxyKind {
     private static void edit(String template, Path target, Map<String, String> changes) {
         try {
             String text =
-                    Files.readString(Repository.root().resolve("deploy/proxy").resolve(template));
+                    Files.readString(Checkout.root().resolve("deploy/proxy").resolve(template));
             for (var change : changes.entrySet()) {
                 if (!text.contains(change.getKey())) {
                     throw new AssertionError(template + " has no '" + change.getKey() + "'");

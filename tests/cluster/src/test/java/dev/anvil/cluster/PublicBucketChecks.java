@@ -2,6 +2,7 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Suite;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -7,9 +7,12 @@ import dev.anvil.cluster.Attempt.Target;
 import dev.anvil.cluster.History.State;
 import dev.anvil.gateway.s3.ResourceLevel;
 import dev.anvil.gateway.s3.S3Operation;
+import dev.anvil.testkit.FreePorts;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.Suite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -59,8 +62,8 @@ class RandomChangesIT {
     /** A site at the same address after each start. */
     private static final class Site implements AutoCloseable {
         private final String name;
-        private final String address = "127.0.0.1:" + Repository.freePort();
-        private AllInOne suite;
+        private final String address = "127.0.0.1:" + FreePorts.one();
+        private Instance suite;
         private final SignedRequests requests;
         private final S3Client client;
 
@@ -71,8 +74,8 @@ class RandomChangesIT {
             this.client = suite.client();
         }
 
-        private AllInOne up() {
-            return AllInOne.up(
+        private Instance up() {
+            return Instance.up(
                     folder.resolve(name),
                     // Nothing listens there, so the events wait.
                     Map.of(
@@ -80,7 +83,7 @@ class RandomChangesIT {
                             "shop",
                             "ANVIL_EVENTS_WEBHOOKS_0_URL",
                             "http://127.0.0.1:1/"),
-                    AllInOne.S3_ADDRESS,
+                    "--s3",
                     address);
         }
 

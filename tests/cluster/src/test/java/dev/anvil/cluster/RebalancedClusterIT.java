@@ -7,6 +7,7 @@ import dev.anvil.client.NodeInfo;
 import dev.anvil.client.Rebalancing;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

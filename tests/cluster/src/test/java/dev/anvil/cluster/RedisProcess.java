@@ -2,6 +2,7 @@ package dev.anvil.cluster;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Instance;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -17,7 +18,7 @@ final class RegionalDatabase {
     private final String server;
     private final String name;
 
-    RegionalDatabase(AllInOne suite) {
+    RegionalDatabase(Instance suite) {
         String[] parts = suite.value("REGIONAL_DATABASE_URL")
                 .substring("postgres://".length())
                 .split("[:@]", 3);

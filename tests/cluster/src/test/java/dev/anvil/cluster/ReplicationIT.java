@@ -3,6 +3,8 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.testkit.FreePorts;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.nio.file.Path;
@@ -28,14 +30,14 @@ import software.amazon.awssdk.services.s3.model.Tag;
 class ReplicationIT {
     private static final String BUCKET = "shared";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final String FIRST_ADDRESS = "127.0.0.1:" + Repository.freePort();
-    private static final String SECOND_ADDRESS = "127.0.0.1:" + Repository.freePort();
+    private static final String FIRST_ADDRESS = "127.0.0.1:" + FreePorts.one();
+    private static final String SECOND_ADDRESS = "127.0.0.1:" + FreePorts.one();
 
     @TempDir
     static Path folder;
 
-    private static AllInOne first;
-    private static AllInOne second;
+    private static Instance first;
+    private static Instance second;
     private static S3Client inFirst;
     private static S3Client inSecond;
 
@@ -58,8 +60,8 @@ class ReplicationIT {
         first.close();
     }
 
-    private static AllInOne start(String site, String address) {
-        return AllInOne.up(folder.resolve(site), Map.of(), AllInOne.S3_ADDRESS, address);
+    private static Instance start(String site, String address) {
+        return Instance.up(folder.resolve(site), Map.of(), "--s3", address);
     }
 
     @Test
@@ -160,7 +162,7 @@ class ReplicationIT {
 
     /** Waits until both sites have nothing to copy from this bucket. */
     private static void awaitCopies(String bucket) {
-        for (AllInOne site : List.of(first, second)) {
+        for (Instance site : List.of(first, second)) {
             Waiting.until(
                     "everything is copied from " + bucket,
                     PATIENCE,
@@ -173,7 +175,7 @@ class ReplicationIT {
         }
     }
 
-    private static void replicate(String bucket, AllInOne from, AllInOne to, String... options) {
+    private static void replicate(String bucket, Instance from, Instance to, String... options) {
         List<String> command = new ArrayList<>(List.of("admin", "replications", "create", bucket));
         command.addAll(List.of(
                 "--to", to.s3Endpoint().toString(), "--access-key", to.keys().id()));

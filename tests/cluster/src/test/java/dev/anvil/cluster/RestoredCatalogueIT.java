@@ -3,8 +3,10 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.cluster.peer.DriveStates;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,14 +40,14 @@ class RestoredCatalogueIT {
 
     @Test
     void restoredCatalogueDeletesNothingUntilAnOperatorResumes() throws Exception {
-        try (AllInOne suite = AllInOne.up(data, SETTINGS);
+        try (Instance suite = Instance.up(data, SETTINGS);
                 S3Client s3 = suite.client()) {
             s3.createBucket(b -> b.bucket("restored"));
             objects.put(s3, "before", 1 << 20);
             objects.put(s3, "deleted", 1 << 20);
         }
         copy(data.resolve("postgres/data"), folder.resolve("backup"));
-        try (AllInOne suite = AllInOne.up(data, SETTINGS);
+        try (Instance suite = Instance.up(data, SETTINGS);
                 S3Client s3 = suite.client();
                 DriveStates states = states(suite)) {
             increaseEpoch(suite);
@@ -57,7 +59,7 @@ class RestoredCatalogueIT {
         }
         copy(folder.resolve("backup"), data.resolve("postgres/data"));
 
-        try (AllInOne suite = AllInOne.up(data, SETTINGS);
+        try (Instance suite = Instance.up(data, SETTINGS);
                 S3Client s3 = suite.client();
                 DriveStates states = states(suite)) {
             Waiting.until("deletions are halted", NOTICED, () -> status(suite).contains("\"halted\": true"));
@@ -86,18 +88,18 @@ class RestoredCatalogueIT {
         }
     }
 
-    private static String status(AllInOne suite) {
+    private static String status(Instance suite) {
         return suite.anvil("admin", "sweep", "status", "--json").succeeded().output();
     }
 
-    private DriveStates states(AllInOne suite) {
+    private DriveStates states(Instance suite) {
         return new DriveStates(
-                EnvFile.read(data.resolve("services.env")).getOrDefault("STORAGE_NODE", ""),
+                suite.variablesIn("services.env").getOrDefault("STORAGE_NODE", ""),
                 suite.value("ANVIL_CLUSTER_SECRET"));
     }
 
     /** Increases the epoch so much that the restored catalogue does not reach it during the test. */
-    private static void increaseEpoch(AllInOne suite) throws SQLException {
+    private static void increaseEpoch(Instance suite) throws SQLException {
         String url = suite.value("REGIONAL_DATABASE_URL");
         String[] parts = url.substring("postgres://".length()).split("[:@]", 3);
         try (Connection connection = DriverManager.getConnection("jdbc:postgresql://" + parts[2], parts[0], parts[1]);

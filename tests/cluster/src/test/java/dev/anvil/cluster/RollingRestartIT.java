@@ -3,8 +3,10 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.net.URI;
@@ -48,7 +50,7 @@ class RollingRestartIT {
     static Path folder;
 
     private static final Path PREVIOUS =
-            Path.of(System.getProperty("anvil.previous", Repository.root().toString()));
+            Path.of(System.getProperty("anvil.previous", Checkout.root().toString()));
 
     private static EmbeddedPostgres postgres;
     private static final List<ClusterNode> nodes = new ArrayList<>();
@@ -111,7 +113,7 @@ class RollingRestartIT {
                 for (ClusterNode node : nodes) {
                     node.close();
                     load.awaitRounds(10);
-                    node.of(Repository.root()).launch().awaitReady();
+                    node.of(Checkout.root()).launch().awaitReady();
                     awaitAllUp();
                     assertThat(load.failures())
                             .as("restart of %s: %s", node, proxy.output())

@@ -1,5 +1,9 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.FreePorts;
+import dev.anvil.testkit.Suite;
+import dev.anvil.testkit.Tool;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,7 +50,7 @@ final class SeparateProcesses implements Suite {
 
     private static List<ServiceProcess> services(Path folder, List<ServiceKind> twice) {
         int max = 2 * ServiceKind.values().length;
-        int port = Repository.freePorts(max * ServiceKind.Ports.COUNT);
+        int port = FreePorts.consecutive(max * ServiceKind.Ports.COUNT);
         List<ServiceProcess> services = new ArrayList<>();
         for (ServiceKind kind : ServiceKind.values()) {
             for (int number = 1; number <= (twice.contains(kind) ? 2 : 1); number++) {
@@ -146,9 +150,9 @@ final class SeparateProcesses implements Suite {
     @Override
     public Tool.Outcome anvil(String... arguments) {
         List<String> command = new ArrayList<>();
-        command.add(Repository.anvil());
+        command.add(Checkout.anvil());
         command.addAll(List.of(arguments));
-        return new Tool(Repository.root(), env()).run(command);
+        return new Tool(Checkout.root(), env()).run(command);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Checkout;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -70,7 +71,7 @@ enum ServiceKind {
     }
 
     Path jar() {
-        return Repository.root().resolve(module).resolve("target").resolve(module + ".jar");
+        return Checkout.root().resolve(module).resolve("target").resolve(module + ".jar");
     }
 
     /** A range of ports that is reserved for one process. */

@@ -1,12 +1,14 @@
 package dev.anvil.cluster;
 
-import java.io.File;
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.ChildProcess;
+import dev.anvil.testkit.JvmSettings;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one service as {@code java -jar X-service.jar}, as in its container. It can be restarted. */
@@ -66,26 +67,15 @@ final class ServiceProcess {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JVM);
-        Stream.of(System.getenv().getOrDefault("ANVIL_JAVA_OPTS", "").split(" "))
-                .filter(option -> !option.isEmpty())
-                .forEach(command::add);
+        command.addAll(JvmSettings.options());
         command.addAll(List.of("-jar", kind.jar().toString()));
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectInput(new File("/dev/null"))
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        builder.environment().putAll(environment);
-        try {
-            child = new ChildProcess(builder.start(), name);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        child = new Tool(Checkout.root(), environment).start(command, log);
     }
 
     void awaitReady() {
         Waiting.until(name + " is ready", START_LIMIT, () -> {
             if (!child().process().isAlive()) {
-                throw new AssertionError(name + " ended:\n" + output());
+                throw new AssertionError(name + " ended:\n" + child().output());
             }
             return ask(kind.readiness(ports)).isPresent();
         });
@@ -121,14 +111,6 @@ final class ServiceProcess {
         }
     }
 
-    private String output() {
-        try {
-            return Files.readString(log);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     private ChildProcess child() {
         if (child == null) {
             throw new IllegalStateException(name + " was never started");
@@ -147,7 +129,7 @@ final class ServiceProcess {
 
     void stop() {
         if (child != null) {
-            child.stop();
+            child.close();
         }
     }
 

@@ -2,6 +2,8 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.FreePorts;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.nio.file.Path;
@@ -23,13 +25,13 @@ class SharedCacheIT {
 
     @Test
     void revokedAppIsRefusedAtOnceAndRedisIsOptional() throws Exception {
-        int port = Repository.freePort();
+        int port = FreePorts.one();
         RedisProcess redis = RedisProcess.start(port);
         // Longer than the time in which a revoked app must be refused. A gateway that is notified of a change does not
         // use Redis for it.
         Map<String, String> settings =
                 Map.of("ANVIL_SHARED_CACHE_URL", "redis://127.0.0.1:" + port, "ANVIL_SHARED_CACHE_FRESH", "3s");
-        try (AllInOne suite = AllInOne.up(folder.resolve("data"), settings);
+        try (Instance suite = Instance.up(folder.resolve("data"), settings);
                 S3Client admin = suite.client()) {
             admin.createBucket(b -> b.bucket(BUCKET));
             admin.putObject(b -> b.bucket(BUCKET).key("a"), RequestBody.fromString("a"));
@@ -64,7 +66,7 @@ class SharedCacheIT {
     }
 
     /** Checks that an app is refused within two seconds after it was disabled. */
-    private static void revoked(AllInOne suite, String name) {
+    private static void revoked(Instance suite, String name) {
         String made = suite.anvil(
                         "admin", "apps", "create", "--tenant", "default", "--name", name, "--policy", "*|*", "--json")
                 .succeeded()

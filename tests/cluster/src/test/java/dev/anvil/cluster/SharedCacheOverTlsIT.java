@@ -2,6 +2,8 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.FreePorts;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
@@ -28,9 +30,9 @@ class SharedCacheOverTlsIT {
         TestCertificate own = TestCertificate.make(folder.resolve("own"));
         TestCertificate otherAuthority = TestCertificate.make(folder.resolve("other-authority"));
         Path data = folder.resolve("data");
-        int port = Repository.freePort();
+        int port = FreePorts.one();
         try (RedisProcess redis = RedisProcess.startWithTls(port, own)) {
-            try (AllInOne suite = AllInOne.up(data, settings(port, own));
+            try (Instance suite = Instance.up(data, settings(port, own));
                     S3Client client = suite.client()) {
                 client.createBucket(b -> b.bucket(BUCKET));
                 Waiting.until("Redis contains entries", Duration.ofSeconds(20), () -> {
@@ -40,7 +42,7 @@ class SharedCacheOverTlsIT {
             }
             Waiting.until("the shared entries have expired", Duration.ofSeconds(20), () -> redis.keys() == 0);
             assertThat(log(data)).doesNotContain("ANVIL_SHARED_CACHE_CA");
-            try (AllInOne suite = AllInOne.up(data, settings(port, otherAuthority));
+            try (Instance suite = Instance.up(data, settings(port, otherAuthority));
                     S3Client client = suite.client()) {
                 Waiting.until(
                         "the log contains the reason",

@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Suite;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

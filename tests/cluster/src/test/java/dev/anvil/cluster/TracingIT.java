@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
@@ -44,7 +45,7 @@ class TracingIT {
         collector.createContext("/v1/traces", this::receive);
         collector.start();
         String endpoint = "http://127.0.0.1:" + collector.getAddress().getPort() + "/v1/traces";
-        try (AllInOne suite = AllInOne.up(
+        try (Instance suite = Instance.up(
                         folder.resolve("data"),
                         Map.of("ANVIL_TRACING_ENDPOINT", endpoint, "ANVIL_TRACING_SAMPLE", "1"));
                 S3Client s3 = suite.client()) {

@@ -3,6 +3,7 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.net.URI;
@@ -32,7 +33,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 class TwoRegionsIT {
     private static final String FIRST = "eu-west-1";
     private static final String SECOND = "us-west-2";
-    private static final String MEMORY = " -Xmx224m -XX:MaxDirectMemorySize=96m";
+    private static final String MEMORY = "-Xmx224m -XX:MaxDirectMemorySize=96m";
     private static final long LARGER_THAN_MEMORY = 340L << 20;
 
     @TempDir
@@ -40,10 +41,10 @@ class TwoRegionsIT {
 
     @Test
     void regionsServeTheirBucketsAndRedirectOrForwardOtherRequests() throws Exception {
-        try (AllInOne first =
-                AllInOne.up(folder.resolve("first"), Map.of("REGION", FIRST, "ANVIL_FORWARD_TO_REGIONS", "false"))) {
+        try (Instance first =
+                Instance.up(folder.resolve("first"), Map.of("REGION", FIRST, "ANVIL_FORWARD_TO_REGIONS", "false"))) {
             String secondDatabase = createDatabase(first.value("GLOBAL_DATABASE_URL"));
-            try (AllInOne second = AllInOne.up(folder.resolve("second"), shared(first, secondDatabase));
+            try (Instance second = Instance.up(folder.resolve("second"), shared(first, secondDatabase));
                     S3Client inFirst = first.client();
                     S3Client inSecond = second.client(second.s3Endpoint(), first.keys(), SECOND)) {
                 first.anvil("admin", "regions", "update", SECOND, "--url", url(second))
@@ -85,7 +86,7 @@ class TwoRegionsIT {
     }
 
     /** The second region forwards requests, as by default. The first one is configured to redirect its clients. */
-    private static void assertSecondRegionForwardsRequests(AllInOne first, S3Client inSecond) {
+    private static void assertSecondRegionForwardsRequests(Instance first, S3Client inSecond) {
         first.anvil("admin", "regions", "update", FIRST, "--url", url(first)).succeeded();
         assertThat(inSecond.getObjectAsBytes(b -> b.bucket("in-first").key("a")).asUtf8String())
                 .isEqualTo("first");
@@ -139,7 +140,7 @@ class TwoRegionsIT {
      * database are refused until it is reachable again.
      */
     private static void assertCachedBucketsAreServedWithoutTheGlobalDatabase(
-            AllInOne first, S3Client inFirst, S3Client inSecond) throws SQLException {
+            Instance first, S3Client inFirst, S3Client inSecond) throws SQLException {
         URI global = URI.create(first.value("GLOBAL_DATABASE_URL"));
         String name = global.getPath().substring(1);
         String server = first.value("GLOBAL_DATABASE_URL").replace("/" + name, "/postgres");
@@ -178,7 +179,7 @@ class TwoRegionsIT {
     }
 
     /** An administrator of one region revokes the app, and the gateway of the other one must refuse it. */
-    private static void assertDisabledAppIsRefusedInBothRegions(AllInOne first, AllInOne second)
+    private static void assertDisabledAppIsRefusedInBothRegions(Instance first, Instance second)
             throws InterruptedException {
         String made = first.anvil(
                         "admin",
@@ -219,10 +220,10 @@ class TwoRegionsIT {
         }
     }
 
-    private static Map<String, String> shared(AllInOne first, String regionalDatabase) {
+    private static Map<String, String> shared(Instance first, String regionalDatabase) {
         return Map.of(
                 "ANVIL_JAVA_OPTS",
-                System.getenv().getOrDefault("ANVIL_JAVA_OPTS", "") + MEMORY,
+                MEMORY,
                 "REGION",
                 SECOND,
                 "GLOBAL_DATABASE_URL",
@@ -237,7 +238,7 @@ class TwoRegionsIT {
                 first.value("ANVIL_CLUSTER_SECRET"));
     }
 
-    private static String url(AllInOne suite) {
+    private static String url(Instance suite) {
         return suite.s3Endpoint().toString();
     }
 

@@ -4,6 +4,8 @@ import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.AppCredentials;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.testkit.FreePorts;
+import dev.anvil.testkit.Instance;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -26,7 +29,7 @@ import software.amazon.awssdk.services.s3.model.QueueConfiguration;
  *
  * @param wellBehaved the credentials of the well-behaved client, which is another app than the attackers use
  */
-record AttackedSuite(SuiteProcess process, Target target, SigV4 wellBehaved, SlowServer slowServer) {
+record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowServer slowServer) {
     private static final int LARGE = 24 << 20;
 
     /** For a request with its retries. */
@@ -34,19 +37,23 @@ record AttackedSuite(SuiteProcess process, Target target, SigV4 wellBehaved, Slo
 
     static AttackedSuite start(Path data) throws IOException, InterruptedException {
         SlowServer slowServer = new SlowServer();
-        SuiteProcess process = SuiteProcess.start(data, partners(slowServer.address()));
+        Instance process =
+                Instance.up(data, settings(slowServer.address()), "--console", "127.0.0.1:" + FreePorts.one());
         String[] gossip = process.value("ANVIL_CLUSTER").split("/", -1);
         SigV4 credentials = new SigV4(
-                process.s3(),
+                process.s3Endpoint(),
                 process.value("AWS_ACCESS_KEY_ID"),
                 process.value("AWS_SECRET_ACCESS_KEY"),
                 process.value("AWS_DEFAULT_REGION"));
         Target target = new Target(
-                process.s3(),
-                process.api(),
-                process.management(),
-                process.console(),
-                process.services(),
+                process.s3Endpoint(),
+                process.apiEndpoint(),
+                URI.create(process.value("ANVIL_MANAGEMENT")),
+                URI.create(process.value("ANVIL_CONSOLE")),
+                Stream.of("METADATA", "STORAGE_NODE", "MEMBERSHIP")
+                        .map(name -> URI.create(
+                                "http://" + process.variablesIn("services.env").get(name)))
+                        .toList(),
                 Integer.parseInt(gossip[4]),
                 slowServer.address(),
                 URI.create(process.value("GLOBAL_DATABASE_URL")),
@@ -58,8 +65,11 @@ record AttackedSuite(SuiteProcess process, Target target, SigV4 wellBehaved, Slo
     }
 
     /** Returns settings with which the suite asks this server to verify people, and sends events to it. */
-    private static Map<String, String> partners(URI server) {
+    private static Map<String, String> settings(URI server) {
         return Map.of(
+                // Otherwise a full collection leaves up to 5 % of the heap as garbage, which would count as live.
+                "ANVIL_JAVA_OPTS",
+                "-XX:MarkSweepDeadRatio=0",
                 "ANVIL_EVENTS_WEBHOOKS_0_NAME",
                 "slow",
                 "ANVIL_EVENTS_WEBHOOKS_0_URL",
@@ -130,7 +140,16 @@ record AttackedSuite(SuiteProcess process, Target target, SigV4 wellBehaved, Slo
     /** For a process that may not react any more. */
     void kill() throws IOException {
         process.kill();
-        slowServer.close();
+        close();
+    }
+
+    ProcessHandle handle() {
+        return process.process().process().toHandle();
+    }
+
+    /** Returns the log lines with the level ERROR. */
+    List<String> errors() {
+        return process.log().lines().filter(line -> line.contains(" ERROR ")).toList();
     }
 
     S3Client client() {

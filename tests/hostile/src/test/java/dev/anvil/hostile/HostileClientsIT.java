@@ -118,7 +118,7 @@ class HostileClientsIT {
      * effect is a failure.
      */
     private static void attack(Scenario scenario, AttackedSuite attacked, boolean repeated) throws Exception {
-        SuiteProcess process = attacked.process();
+
         long seed = SEED + scenario.name().hashCode();
         WellBehavedClient.Outcome quiet;
         try (S3Client s3 = attacked.client()) {
@@ -126,19 +126,19 @@ class HostileClientsIT {
             Deadline.after(QUIET).pause(QUIET);
             quiet = client.finish();
         }
-        Footprint before = Footprint.of(process.handle());
-        int errorsBefore = process.errors().size();
+        Footprint before = Footprint.of(attacked.handle());
+        int errorsBefore = attacked.errors().size();
         Violations violations = new Violations();
 
         WellBehavedClient.Outcome attackedClient;
         long peak;
         Future<Long> liveHeap;
         try (S3Client s3 = attacked.client();
-                PeakMemory memory = new PeakMemory(process.handle())) {
+                PeakMemory memory = new PeakMemory(attacked.handle())) {
             WellBehavedClient client = new WellBehavedClient(s3, seed);
             try {
                 Deadline end = Deadline.after(ATTACK);
-                liveHeap = measureLater(process);
+                liveHeap = measureLater(attacked);
                 repeat(scenario.against(attacked.target(), violations), seed, end);
             } finally {
                 attackedClient = client.finish();
@@ -148,8 +148,8 @@ class HostileClientsIT {
         System.out.println(scenario.description() + " by -Danvil.seed=" + SEED + ": " + attackedClient + "; before: "
                 + quiet + "; at most " + peak + " MiB resident");
 
-        assertThat(process.isAlive())
-                .as("the process is running: %s", process.output())
+        assertThat(attacked.handle().isAlive())
+                .as("the process is running: %s", attacked.process().output())
                 .isTrue();
         assertThat(liveHeap)
                 .as("MiB of live heap during the attack")
@@ -163,11 +163,11 @@ class HostileClientsIT {
                 .isTrue();
         assertThat(violations.all()).as("internal errors").isEmpty();
         assertThat(peak).as("resident MiB").isLessThan(MAX_RESIDENT_MIB);
-        assertThat(process.errors().stream().skip(errorsBefore))
+        assertThat(attacked.errors().stream().skip(errorsBefore))
                 .as("errors in the log")
                 .isEmpty();
-        awaitRecovery(process, before);
-        awaitConsole(attacked.target(), process);
+        awaitRecovery(attacked, before);
+        awaitConsole(attacked);
         if (!inTime) {
             attack(scenario, attacked, true);
         }
@@ -177,14 +177,14 @@ class HostileClientsIT {
      * Returns the size of the live heap near the end of the attack, while the attack holds what it has occupied. Fails
      * if the process has too many open files then.
      */
-    private static Future<Long> measureLater(SuiteProcess process) {
+    private static Future<Long> measureLater(AttackedSuite attacked) {
         Deadline almostEnd = Deadline.after(ATTACK.multipliedBy(3).dividedBy(4));
         FutureTask<Long> heap = new FutureTask<>(() -> {
             almostEnd.pause(ATTACK);
-            assertThat(Footprint.of(process.handle()).descriptors())
+            assertThat(Footprint.of(attacked.handle()).descriptors())
                     .as("file descriptors during the attack")
                     .isLessThan(MAX_DESCRIPTORS);
-            long mebibytes = Footprint.heapMiB(process.handle());
+            long mebibytes = Footprint.heapMiB(attacked.handle());
             System.out.println("  " + mebibytes + " MiB of live heap during the attack");
             return mebibytes;
         });
@@ -205,7 +205,8 @@ class HostileClientsIT {
     }
 
     /** The console may refuse requests during an attack on itself, but not afterwards. */
-    private static void awaitConsole(Target target, SuiteProcess process) {
+    private static void awaitConsole(AttackedSuite attacked) {
+        Target target = attacked.target();
         Deadline end = Deadline.after(RECOVERY);
         int status = 0;
         while (status != 200 && !end.hasPassed()) {
@@ -218,31 +219,31 @@ class HostileClientsIT {
             }
         }
         assertThat(status)
-                .as(() -> "status of the console after the attack; errors in the log: " + process.errors())
+                .as(() -> "status of the console after the attack; errors in the log: " + attacked.errors())
                 .isEqualTo(200);
     }
 
-    private static void awaitRecovery(SuiteProcess process, Footprint before) throws Exception {
+    private static void awaitRecovery(AttackedSuite attacked, Footprint before) throws Exception {
         Deadline end = Deadline.after(RECOVERY);
-        Footprint now = Footprint.of(process.handle());
+        Footprint now = Footprint.of(attacked.handle());
         while (!end.hasPassed()
                 && (now.threads() > before.threads() + MORE_THREADS
                         || now.descriptors() > before.descriptors() + MORE_DESCRIPTORS)) {
             end.pause(ROUND_PAUSE);
-            now = Footprint.of(process.handle());
+            now = Footprint.of(attacked.handle());
         }
         assertThat(now.threads()).as("threads after the attack").isLessThanOrEqualTo(before.threads() + MORE_THREADS);
         assertThat(now.descriptors())
                 .as("file descriptors after the attack")
                 .isLessThanOrEqualTo(before.descriptors() + MORE_DESCRIPTORS);
-        long heap = Footprint.heapMiB(process.handle());
+        long heap = Footprint.heapMiB(attacked.handle());
         while (!end.hasPassed() && heap >= MAX_LIVE_HEAP_AFTERWARDS_MIB) {
             end.pause(ROUND_PAUSE);
-            heap = Footprint.heapMiB(process.handle());
+            heap = Footprint.heapMiB(attacked.handle());
         }
         System.out.println("  afterwards: " + now + ", " + heap + " MiB of live heap; before: " + before);
         assertThat(heap)
-                .as(() -> "MiB of live heap after the attack\n" + Footprint.largestClasses(process.handle()))
+                .as(() -> "MiB of live heap after the attack\n" + Footprint.largestClasses(attacked.handle()))
                 .isLessThan(MAX_LIVE_HEAP_AFTERWARDS_MIB);
     }
 }

@@ -16,4 +16,9 @@ public final class Checkout {
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("not inside a checkout of Anvil: " + folder));
     }
+
+    /** Returns the path of the script {@code anvil}. */
+    public static String anvil() {
+        return root().resolve("anvil").toString();
+    }
 }

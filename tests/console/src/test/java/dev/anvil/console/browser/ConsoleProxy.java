@@ -1,9 +1,9 @@
 package dev.anvil.console.browser;
 
+import dev.anvil.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,10 +46,7 @@ final class ConsoleProxy implements AutoCloseable {
                         "-out",
                         "cert.pem")
                 .waitFor();
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.one();
         String config = Files.readString(Path.of("../../deploy/proxy/nginx/console.conf"));
         for (List<String> change : List.of(
                 List.of("console-1.internal:9001", first),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
@@ -14,8 +15,8 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ class HostileBrowsersIT {
     @TempDir
     private static Path folder;
 
-    private static Store store;
+    private static Instance store;
     private static SmallConsole console;
     private static String session;
 
@@ -58,8 +59,8 @@ class HostileBrowsersIT {
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        store = Store.start(folder.resolve("data"), 1, Map.of());
-        console = SmallConsole.start(store, folder.resolve("console.out"));
+        store = Instance.up(folder.resolve("data"), Map.of(), "--drives", "1");
+        console = SmallConsole.start(store);
         try (HttpClient http = client("127.0.0.1")) {
             HttpResponse<String> response =
                     signIn(http, store.value("AWS_ACCESS_KEY_ID"), store.value("AWS_SECRET_ACCESS_KEY"));

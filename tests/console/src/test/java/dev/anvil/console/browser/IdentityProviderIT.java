@@ -13,12 +13,13 @@ import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.AppCredentials;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -68,7 +69,7 @@ class IdentityProviderIT {
 
     @Test
     void springAuthorizationServer() throws Exception {
-        int port = freePort();
+        int port = FreePorts.one();
         String issuer = "http://127.0.0.1:" + port;
         String client = "--spring.security.oauth2.authorizationserver.client.anvil.";
         try (ConfigurableApplicationContext _ = new SpringApplicationBuilder(AuthorizationServer.class)
@@ -98,7 +99,7 @@ class IdentityProviderIT {
     @Test
     @RunsIn(Level.PROXIES)
     void keycloak() throws Exception {
-        int port = freePort();
+        int port = FreePorts.one();
         String issuer = "http://127.0.0.1:" + port + "/realms/acme";
         Process keycloak = startKeycloak(port);
         try {
@@ -233,11 +234,7 @@ class IdentityProviderIT {
 
     private Process command(Store store, String clientSecret, Map<String, String> environment, String... arguments)
             throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-cp",
-                Store.classPath(),
-                "dev.anvil.standalone.StandaloneApplication"));
+        List<String> command = new ArrayList<>(List.of(Checkout.anvil()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectInput(new File("/dev/null"));
@@ -302,12 +299,6 @@ class IdentityProviderIT {
                     throw new AssertionError(Files.readString(folder.resolve("keycloak.log")));
                 }
             }
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0)) {
-            return free.getLocalPort();
         }
     }
 }

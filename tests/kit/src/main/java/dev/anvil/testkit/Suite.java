@@ -1,4 +1,4 @@
-package dev.anvil.cluster;
+package dev.anvil.testkit;
 
 import java.net.URI;
 import java.time.Duration;
@@ -12,7 +12,7 @@ import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /** A running suite as seen by its clients, with the values of {@code anvil.env}. */
-interface Suite extends AutoCloseable {
+public interface Suite extends AutoCloseable {
     Map<String, String> env();
 
     /** Runs the command {@code anvil} on this suite as an administrator. */
@@ -76,7 +76,7 @@ interface Suite extends AutoCloseable {
 
     /** The credentials of an app. */
     record Keys(String id, String secret) {
-        StaticCredentialsProvider provider() {
+        public StaticCredentialsProvider provider() {
             return StaticCredentialsProvider.create(AwsBasicCredentials.create(id, secret));
         }
 

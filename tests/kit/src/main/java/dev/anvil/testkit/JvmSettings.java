@@ -1,0 +1,40 @@
+package dev.anvil.testkit;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/** How the JVMs of Anvil are started, so that the tests of the running levels need the least processor time. */
+public final class JvmSettings {
+    private static final List<Level> LEVELS = levels();
+
+    private JvmSettings() {}
+
+    private static List<Level> levels() {
+        String names = System.getProperty(Level.PROPERTY);
+        return names == null
+                ? List.of(Level.values())
+                : Arrays.stream(names.split(",")).map(Level::named).toList();
+    }
+
+    /** The C2 compiler pays off only in long checks and benchmarks, which run under load for minutes. */
+    public static List<String> options() {
+        return List.of(Level.QUICK, Level.CI).containsAll(LEVELS) ? List.of("-XX:TieredStopAtLevel=1") : List.of();
+    }
+
+    /** The variables for the command {@code anvil}. */
+    static Map<String, String> variables() {
+        return Map.of(
+                "JAVA_HOME", System.getProperty("java.home"),
+                "ANVIL_JAVA_OPTS", String.join(" ", options()),
+                "ANVIL_TRAINING_RUN", String.valueOf(trainingRunPaysOff()));
+    }
+
+    /**
+     * The AOT cache halves the cost of a start, and the first start after a build creates it at the cost of about six
+     * starts. The quick tests have one instance, and so have most tests that are run by their name, with all levels.
+     */
+    private static boolean trainingRunPaysOff() {
+        return !LEVELS.equals(List.of(Level.QUICK)) && !LEVELS.contains(Level.BY_HAND);
+    }
+}
