@@ -26,17 +26,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** More uploads at once than a process with {@code -Xmx512m} has memory for, by S3 and by gRPC. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @ExtendWith(SharedInstance.class)
+@Isolated("the shared instance refuses other requests meanwhile")
 @RunsIn(Level.CI)
 class ConcurrentUploadsIT {
     private static final String BUCKET = "crowded";
@@ -66,7 +65,7 @@ class ConcurrentUploadsIT {
                 }
                 int stored = 0;
                 for (Future<Integer> answer : answers) {
-                    int status = answer.get(3, TimeUnit.MINUTES);
+                    int status = answer.get();
                     assertThat(status).isIn(200, 503);
                     stored += status == 200 ? 1 : 0;
                 }

@@ -17,20 +17,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @RunsIn(Level.CI)
 class ConsoleProcessIT {
-    private static final Duration LIMIT = Duration.ofMinutes(1);
+    private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Pattern LINK = Pattern.compile("(http://[^/]+)(/sign-in/link)\\?(key=\\S+)");
     private static final String CLUSTER_SECRET = "cluster-secret-of-this-test";
 

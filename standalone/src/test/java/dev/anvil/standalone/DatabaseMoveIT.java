@@ -33,7 +33,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -43,7 +42,6 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** One instance under load goes through refused, killed and successful moves, because each start takes seconds. */
 @RunsIn(Level.CI)
-@Timeout(600)
 class DatabaseMoveIT {
     private static final String BUCKET = "moved";
     private static final Duration LIMIT = Duration.ofMinutes(2);

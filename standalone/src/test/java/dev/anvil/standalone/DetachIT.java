@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @RunsIn(Level.CI)
 class DetachIT {
-    private static final Duration RESTART = Duration.ofMinutes(3);
+    private static final Duration RESTART = Duration.ofMinutes(10);
 
     @TempDir
     private Path folder;

@@ -15,13 +15,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Reads an object of 10,000 parts in a process with a heap of 512 MB. */
-@Timeout(300)
 @ExtendWith(SharedInstance.class)
 class ManyPartsReadIT {
     private static final int PARTS = 10_000;

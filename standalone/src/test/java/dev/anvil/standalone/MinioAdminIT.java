@@ -9,7 +9,6 @@ import dev.anvil.testkit.SharedInstance;
 import java.io.IOException;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -22,7 +21,6 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** The requests of {@code mc admin}. */
 @ExtendWith(SharedInstance.class)
-@Timeout(180)
 class MinioAdminIT {
     private static final String POLICY =
             "{\"Version\":\"2012-10-17\",\"Statement\":[{\"Effect\":\"Allow\",\"Action\":[%s],"

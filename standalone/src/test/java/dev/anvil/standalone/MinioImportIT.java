@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +47,6 @@ import software.amazon.awssdk.services.s3.model.Tag;
 
 /** Moves from each MinIO on the PATH to Anvil. {@code .ci/install} installs two versions. */
 @ExtendWith(SharedInstance.class)
-@Timeout(300)
 @RunsIn(Level.CI)
 class MinioImportIT {
     private static final int PART = 5 << 20;

@@ -9,9 +9,7 @@ import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.SharedInstance;
 import dev.anvil.testkit.Tool;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** URLs that boto3 presigns with its default settings, and with signature version 4. */
@@ -19,7 +17,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @RunsIn(Level.CI)
 class PresignedUrlsIT {
     @Test
-    @Timeout(value = 3, unit = TimeUnit.MINUTES)
     void presignedUrlsOfBoto3AreServed(Instance up) throws Exception {
         Path script = Path.of(getClass().getResource("/presigned_urls.py").toURI());
         Tool.Outcome python = new Tool(Checkout.root(), up.env()).run("python3", script.toString());

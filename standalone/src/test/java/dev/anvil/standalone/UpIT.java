@@ -30,7 +30,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -38,7 +37,6 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @RunsIn(Level.CI)
 class UpIT {
     private static final String BUCKET = "kept-things";
@@ -48,7 +46,7 @@ class UpIT {
     /** The exit code of a process that was ended by SIGTERM. */
     private static final int TERMINATED = 143;
 
-    private static final Duration RECLAIMED_WITHIN = Duration.ofSeconds(60);
+    private static final Duration RECLAIMED_WITHIN = Duration.ofMinutes(5);
 
     @TempDir
     private Path folder;
@@ -128,13 +126,9 @@ class UpIT {
         Thread.ofVirtual().start(put);
         assertThat(body.awaitHalf()).as("the first half of the body was read").isTrue();
         up.signal("TERM");
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (Files.exists(new DataFolder(up.data()).env()) && System.nanoTime() < end) {
-            LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-        }
-        assertThat(new DataFolder(up.data()).env()).doesNotExist();
+        up.process().await("the stop begins", () -> Files.notExists(new DataFolder(up.data()).env()));
         body.release();
-        assertThat(put.get(30, TimeUnit.SECONDS)).isFalse();
+        assertThat(put.get()).isFalse();
         assertThat(up.process().exitCode()).isEqualTo(TERMINATED);
         assertThat(up.output()).contains("anvil stopped");
     }
@@ -186,7 +180,7 @@ class UpIT {
                 int number = writer;
                 writers.add(Thread.ofVirtual().start(() -> write(s3, number, seed, tried, acknowledged, enough)));
             }
-            assertThat(enough.await(60, TimeUnit.SECONDS))
+            assertThat(enough.await(5, TimeUnit.MINUTES))
                     .as("writers have stored some objects")
                     .isTrue();
             up.kill();

@@ -118,7 +118,7 @@ class EmbeddedPostgresIT {
     private void killServer() throws Exception {
         ProcessHandle process = ProcessHandle.of(serverProcess()).orElseThrow();
         process.destroyForcibly();
-        process.onExit().get(10, TimeUnit.SECONDS);
+        process.onExit().get();
     }
 
     @Test

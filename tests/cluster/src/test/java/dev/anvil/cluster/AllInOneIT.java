@@ -36,7 +36,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,7 +83,7 @@ class AllInOneIT extends EndToEndChecks {
     }
 
     @Test
-    void lifecycleDeletesExpiredObjects() throws InterruptedException {
+    void lifecycleDeletesExpiredObjects() {
         try (S3Client s3 = suite.client(suite.s3Endpoint(), suite.keys(), suite.region())) {
             s3.createBucket(b -> b.bucket("due"));
             s3.putBucketLifecycleConfiguration(b -> b.bucket("due")
@@ -94,11 +93,10 @@ class AllInOneIT extends EndToEndChecks {
                             .expiration(by -> by.days(1)))));
             s3.putObject(b -> b.bucket("due").key("old/a"), RequestBody.fromString("a"));
             s3.putObject(b -> b.bucket("due").key("new/a"), RequestBody.fromString("a"));
-            Instant limit = Instant.now().plus(LONGEST_EXPIRY);
-            while (s3.listObjectsV2(b -> b.bucket("due")).keyCount() > 1) {
-                assertThat(Instant.now()).isBefore(limit);
-                TimeUnit.MILLISECONDS.sleep(200);
-            }
+            Waiting.until(
+                    "the old object is deleted",
+                    LONGEST_EXPIRY,
+                    () -> s3.listObjectsV2(b -> b.bucket("due")).keyCount() == 1);
             assertThat(s3.headObject(b -> b.bucket("due").key("new/a")).contentLength())
                     .isEqualTo(1);
         }

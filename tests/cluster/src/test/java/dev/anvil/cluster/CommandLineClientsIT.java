@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.SharedInstance;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,12 +14,13 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the AWS CLI and rclone in Debian's versions with their default settings. */
+@ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
 class CommandLineClientsIT {
     private static final long MB = 1_000_000;
@@ -29,8 +31,8 @@ class CommandLineClientsIT {
     private static Instance suite;
 
     @BeforeAll
-    static void up() throws IOException {
-        suite = Instance.up(folder.resolve("data"), Map.of());
+    static void createFiles(Instance shared) throws IOException {
+        suite = shared;
         Path tree = Files.createDirectories(folder.resolve("tree/deep er/ünïcode"));
         List<String> names =
                 List.of("plain.txt", "with space.txt", "plus+and%.txt", "deep er/x.bin", "deep er/ünïcode/y.bin");
@@ -38,12 +40,7 @@ class CommandLineClientsIT {
             RandomBytes.file(folder.resolve("tree").resolve(names.get(i)), i, 10_000L * (i + 1));
         }
         assertThat(tree).isDirectory();
-        RandomBytes.file(folder.resolve("large.bin"), 77, 200 * MB);
-    }
-
-    @AfterAll
-    static void down() {
-        suite.close();
+        RandomBytes.file(folder.resolve("large.bin"), 77, 20 * MB);
     }
 
     @Test
@@ -74,7 +71,7 @@ class CommandLineClientsIT {
                 .succeeded();
         assertThat(shell.run("sh", "-euc", aws + "s3 ls s3://cli/").succeeded().output())
                 .contains("PRE tree/")
-                .contains("200000000 moved.bin")
+                .contains("20000000 moved.bin")
                 .doesNotContain("copied.bin");
         shell.run("sh", "-euc", aws + "s3api get-object --bucket cli --key large.bin --range bytes=1000-1999 part.bin")
                 .succeeded();

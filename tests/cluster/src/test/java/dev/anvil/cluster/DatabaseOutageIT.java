@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.TimingSensitive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** While clients write, PostgreSQL stops answering, and then one of its processes is killed. */
+@TimingSensitive("requests must be refused within seconds instead of waiting for the database")
 @RunsIn(Level.CI)
 class DatabaseOutageIT {
     private static final int WRITERS = 4;

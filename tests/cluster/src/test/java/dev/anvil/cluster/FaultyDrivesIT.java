@@ -170,6 +170,7 @@ class FaultyDrivesIT {
 
     @Test
     @Order(2)
+    @RunsIn({Level.CI, Level.DRIVES})
     void anyTwoDrivesCanBeRemovedAndReturnedUnderLoad() {
         for (List<Integer> pair : somePairs()) {
             String when = "while drives " + pair + " are away";
@@ -277,6 +278,7 @@ class FaultyDrivesIT {
 
     @Test
     @Order(6)
+    @RunsIn({Level.CI, Level.DRIVES})
     void damagedFilesAreDetectedAndRepaired() {
         OBJECTS.allReadBack(s3, "before");
         drives.flipBits(3, FLIPS, RANDOM);

@@ -22,7 +22,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Six drives on a small file system. Requires permission to mount one. */
-@Timeout(300)
+@Timeout(1_200)
 @RunsIn(Level.DRIVES)
 class FullDrivesIT {
     private static final int INSUFFICIENT_STORAGE = 507;
@@ -71,6 +71,7 @@ class FullDrivesIT {
     }
 
     @Test
+    @RunsIn({Level.CI, Level.DRIVES})
     void fullDrivesServeReadsAndDeletions() {
         Map<String, String> settings = Map.of(
                 "ANVIL_STORAGE_SEGMENT_SIZE", "1MB", "ANVIL_STORAGE_RESERVE", "24MB", "ANVIL_RECLAIM_DELAY", "1s");

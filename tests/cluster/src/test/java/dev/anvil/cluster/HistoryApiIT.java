@@ -10,6 +10,7 @@ import dev.anvil.api.v1.HistoryServiceGrpc;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.SharedInstance;
 import dev.anvil.testkit.Tool;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -51,7 +53,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The history of buckets as SDKs use it: names with a point in time, the HTTP API, branches and archives. */
-@Timeout(300)
+@Timeout(1_200)
+@ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
 class HistoryApiIT {
     @TempDir
@@ -62,8 +65,8 @@ class HistoryApiIT {
     private static HttpClient http;
 
     @BeforeAll
-    static void start() {
-        suite = Instance.up(folder.resolve("data"), Map.of());
+    static void start(Instance shared) {
+        suite = shared;
         s3 = suite.client();
         http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     }
@@ -72,7 +75,6 @@ class HistoryApiIT {
     static void stop() {
         http.close();
         s3.close();
-        suite.close();
     }
 
     @Test

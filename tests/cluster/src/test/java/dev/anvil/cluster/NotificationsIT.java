@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.SharedInstance;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,9 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -27,6 +28,7 @@ import software.amazon.awssdk.services.s3.model.FilterRuleName;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A webhook that is added during operation receives the events of a bucket, also if it refuses them at first. */
+@ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
 class NotificationsIT {
     private static final String BUCKET = "orders";
@@ -39,14 +41,13 @@ class NotificationsIT {
     private final List<String> received = new CopyOnWriteArrayList<>();
 
     @Test
-    void webhookReceivesEvents() throws IOException {
+    void webhookReceivesEvents(Instance suite) throws IOException {
         HttpServer webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         webhook.createContext("/events", this::receive);
         webhook.start();
         String url = "url=http://127.0.0.1:" + webhook.getAddress().getPort() + "/events";
         Path token = Files.writeString(folder.resolve("token"), "secret-token\n");
-        try (Instance suite = Instance.up(folder.resolve("data"), Map.of());
-                S3Client s3 = suite.client()) {
+        try (S3Client s3 = suite.client()) {
             assertThat(suite.anvil("admin", "settings", "set", "webhook/shop", "url=ftp://example.com")
                             .output())
                     .contains("url is 'ftp://example.com'");

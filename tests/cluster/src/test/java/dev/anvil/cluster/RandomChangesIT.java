@@ -180,6 +180,7 @@ class RandomChangesIT {
     }
 
     @Test
+    @RunsIn({Level.CI, Level.SITES})
     void siteKeepsWhatItAcknowledges() throws IOException {
         Site site = first;
         List<Site> sites = List.of(site);

@@ -7,7 +7,7 @@ import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
-import dev.anvil.testkit.Suite;
+import dev.anvil.testkit.SharedInstance;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the README exactly as they are written. */
+@ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
 class ReadmeIT {
     private static final Pattern COMMANDS = Pattern.compile("```bash\n(.*?)```", Pattern.DOTALL);
@@ -30,24 +32,23 @@ class ReadmeIT {
     Path folder;
 
     @Test
-    void commandsForTheFirstBucketWork() throws IOException {
+    void commandsForTheFirstBucketWork(Instance suite) throws IOException {
         assumeTrue(Tool.isInstalled("aws"), "the AWS CLI is not installed (apt-get install awscli)");
         Files.createSymbolicLink(folder.resolve("anvil"), Path.of(Checkout.anvil()));
         List<String> commands = commandsOf(Files.readString(Checkout.root().resolve("README.md")));
         assertThat(commands).hasSizeGreaterThanOrEqualTo(2);
-        try (Suite suite = Instance.up(folder.resolve("anvil-data"), Map.of())) {
-            assertThat(suite.value("ANVIL_S3_ENDPOINT")).startsWith("http://");
-            Tool shell = new Tool(folder, Map.of("HOME", folder.toString(), "AWS_EC2_METADATA_DISABLED", "true"));
-            StringBuilder output = new StringBuilder();
-            for (String block : commands) {
-                output.append(shell.run("bash", "-euo", "pipefail", "-c", block)
-                        .succeeded()
-                        .output());
-            }
-            assertThat(output)
-                    .as("the bucket is created, the object is returned, and the status shows the scheme")
-                    .contains("make_bucket: first", "hello", "4+2");
+        Files.createSymbolicLink(folder.resolve("anvil-data"), suite.data());
+        assertThat(suite.value("ANVIL_S3_ENDPOINT")).startsWith("http://");
+        Tool shell = new Tool(folder, Map.of("HOME", folder.toString(), "AWS_EC2_METADATA_DISABLED", "true"));
+        StringBuilder output = new StringBuilder();
+        for (String block : commands) {
+            output.append(shell.run("bash", "-euo", "pipefail", "-c", block)
+                    .succeeded()
+                    .output());
         }
+        assertThat(output)
+                .as("the bucket is created, the object is returned, and the status shows the scheme")
+                .contains("make_bucket: first", "hello", "4+2");
     }
 
     private static List<String> commandsOf(String readme) {

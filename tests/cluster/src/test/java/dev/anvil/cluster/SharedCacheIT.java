@@ -6,6 +6,7 @@ import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.TimingSensitive;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -16,6 +17,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A suite whose gateway uses a shared cache in Redis. Redis is killed during the test. */
+@TimingSensitive("a revoked app must be refused before its entry in the cache expires")
 @RunsIn(Level.CI)
 class SharedCacheIT {
     private static final String BUCKET = "shared";

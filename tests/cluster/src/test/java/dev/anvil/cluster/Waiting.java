@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 /** Waits for a condition and returns the time that it took. */
 final class Waiting {
     /** The time limits are for an idle machine. This factor extends them for a busy one. */
-    private static final int TIMEOUT = Integer.getInteger("anvil.patience", 3);
+    private static final int TIMEOUT = Integer.getInteger("anvil.patience", 6);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 

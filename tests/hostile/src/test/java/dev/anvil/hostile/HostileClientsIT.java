@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.TimingSensitive;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * <p>{@code -Danvil.hostile.seconds=3600} sets the duration, {@code -Danvil.hostile.scenario=NAME,NAME} selects
  * attacks, and {@code -Danvil.seed=N} repeats a run.
  */
+@TimingSensitive("limits the response times of a client during attacks")
 @RunsIn({Level.CI, Level.ATTACKS})
 class HostileClientsIT {
     private static final Set<String> ONLY =

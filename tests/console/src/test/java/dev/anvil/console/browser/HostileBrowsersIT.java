@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.TimingSensitive;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Attacks a console with the smallest heap that it accepts, while another browser uses it. */
+@TimingSensitive("limits the response times of the console during attacks")
 @RunsIn(Level.CI)
 class HostileBrowsersIT {
     private static final String FORM = "application/x-www-form-urlencoded";
