@@ -12,6 +12,7 @@ import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.TimingSensitive;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -32,10 +33,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures snapshots, branches, a restore and a merge in a large bucket, and how long a writer waits meanwhile.
- * {@code anvil.history.objects} and {@code anvil.history.changed} set the sizes, which
- * are multiples of 1,000. The objects that do not change share their blobs, so that the bucket is filled sooner.
+ * {@code anvil.history.objects} and {@code anvil.history.changed} set the sizes, which are multiples of 1,000. The
+ * objects that do not change share their blobs, so that the bucket is filled sooner.
  */
-@RunsIn(Level.BY_HAND)
+@RunsIn(Level.MODELS)
+@TimingSensitive("the promise is a time: a writer waits less than a second")
 class HistorySpeedIT {
     private static final int OBJECTS = Integer.getInteger("anvil.history.objects", 1_000_000);
     private static final int CHANGED = Integer.getInteger("anvil.history.changed", 100_000);
