@@ -13,6 +13,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -22,6 +25,10 @@ import org.junit.platform.launcher.TestIdentifier;
 
 /** Writes the result of each test for {@code anvil test}. Unlike Maven's reports, the results include the tags. */
 public final class ResultRecorder implements TestExecutionListener {
+    private static final Predicate<String> FRAME_OF_THE_FRAMEWORK = Pattern.compile(
+                    "^\\s+at (org\\.junit|org\\.apache\\.maven|java\\.base/.*\\.reflect)\\.")
+            .asPredicate();
+
     private final Optional<Path> folder;
 
     public ResultRecorder() {
@@ -94,6 +101,6 @@ public final class ResultRecorder implements TestExecutionListener {
     private static String stackTrace(Throwable failure) {
         StringWriter text = new StringWriter();
         failure.printStackTrace(new PrintWriter(text));
-        return text.toString().strip();
+        return text.toString().lines().filter(FRAME_OF_THE_FRAMEWORK.negate()).collect(Collectors.joining("\n"));
     }
 }
