@@ -2,10 +2,13 @@ package dev.anvil.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@RunsIn(Level.CI)
 class LoggedRequestTest {
     private static final List<String> EXPECTED =
             List.of("PutObject:PreconditionFailed", "PutBucketReplication:NotImplemented", "PutObject:SlowDown");

@@ -2,6 +2,8 @@ package dev.anvil.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The pages promise only what the tests run. */
+@RunsIn(Level.CI)
 class PagesTest {
     private static final String TABLE_HEADER = """
             | program | version | S3 library | tested in |

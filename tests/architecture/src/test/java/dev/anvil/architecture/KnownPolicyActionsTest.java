@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.s3.S3Operation;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The console completes the actions that the gateway knows. */
+@RunsIn(Level.CI)
 class KnownPolicyActionsTest {
     @Test
     void theConsoleKnowsAllActionsOfS3() throws IOException {

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cores do not depend on frameworks, and generated types are used only where gRPC is. */
+@RunsIn(Level.CI)
 class LayersTest {
     private static final String[] FRAMEWORKS = {
         "org.springframework..",
@@ -90,7 +91,6 @@ class LayersTest {
                 .check(AnvilClasses.ALL);
     }
 
-    @RunsIn(Level.CI)
     @Test
     void protobufTypesStayInTheirPackages() {
         noClasses()

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.s3.http.Method;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
+@RunsIn(Level.CI)
 class ChangeTest {
     /** The operations that random clients do not request, by the reason. */
     private static final Map<String, Set<S3Operation>> OMITTED = Map.of(

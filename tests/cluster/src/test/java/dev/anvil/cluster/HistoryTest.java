@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.cluster.Attempt.Outcome;
 import dev.anvil.cluster.Attempt.Target;
 import dev.anvil.cluster.History.State;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The history must find the errors that the random changes look for. */
+@RunsIn(Level.CI)
 class HistoryTest {
     private static final Target VERSION = new Target("bucket", "key", "v1");
     private static final Target LATER = VERSION.withVersion("v2");

@@ -2,6 +2,8 @@ package dev.anvil.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks without a build that the Dockerfile can find its files. ImagesIT builds the images. */
+@RunsIn(Level.CI)
 class DockerfileTest {
     private static final Path PROJECT = DeployFolder.root().resolveSibling(".");
     /** Files that are copied from the project and not from an earlier stage. */

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Alerts and dashboards use only documented metrics, and every alert has a section in the documentation. */
+@RunsIn(Level.CI)
 class MonitoringTest {
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
     private static final Path FOLDER = DeployFolder.root().resolve("monitoring");
@@ -93,7 +94,6 @@ class MonitoringTest {
     }
 
     @Test
-    @RunsIn(Level.CI)
     void alertsFireUnderTheirConditions() throws Exception {
         assumeTrue(isInstalled("promtool"), "promtool is not installed (Debian: apt install prometheus)");
         promtool("check", "config", "prometheus.yml");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The downloads of the script {@code anvil} on a machine without a JDK 25 and Maven, from a server on this one. */
+@RunsIn(Level.CI)
 class ToolsScriptTest {
     /** Replaces what depends on this machine: its JDKs and its Maven. */
     private static final String SCRIPT = """

@@ -2,6 +2,8 @@ package dev.anvil.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@RunsIn(Level.CI)
 class FuzzedParserTest {
     /** Every input of the corpus, with parts that are repeated up to 8,192 times. */
     @ParameterizedTest

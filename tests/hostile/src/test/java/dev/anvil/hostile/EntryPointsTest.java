@@ -2,6 +2,8 @@ package dev.anvil.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+@RunsIn(Level.CI)
 class EntryPointsTest {
     private static final List<String> PATTERNS = Arrays.stream(Scenario.values())
             .flatMap(scenario -> scenario.entryPoints().stream())

@@ -1,13 +1,17 @@
 package dev.anvil.testkit;
 
 import java.util.Random;
-import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** The seed of this run, from which every random choice of a test derives. {@code anvil test} prints it first. */
 public final class Seed {
     public static final String PROPERTY = "anvil.seed";
 
     private static final long VALUE = Long.getLong(PROPERTY, 1);
+
+    /** Not an interface of JUnit, because {@code anvil test} compiles this class with the JDK alone. */
+    public interface Simulation {
+        void run(long seed) throws Exception;
+    }
 
     private Seed() {}
 
@@ -26,12 +30,12 @@ public final class Seed {
      *
      * @return the number of simulations
      */
-    public static int simulate(long first, int runs, ThrowingConsumer<Long> simulation) {
+    public static int simulate(long first, int runs, Simulation simulation) {
         int count = first == VALUE ? runs : 1;
         for (int run = 0; run < count; run++) {
             long seed = first + run;
             try {
-                simulation.accept(seed);
+                simulation.run(seed);
             } catch (Throwable e) {
                 throw new AssertionError(
                         "The simulation with seed " + seed + " failed. Add this seed to the regressions of the test.",
