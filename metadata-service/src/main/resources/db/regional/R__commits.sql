@@ -42,7 +42,7 @@ begin
     -- it. place_version would do the same at a higher cost. A batch needs one statement for each bucket. For a single
     -- put, simple statements cost less than the start of that one (StatementSpeedIT).
     if alone then
-        perform lock_bucket(p_buckets[1]), pg_advisory_xact_lock(name_hash(p_buckets[1], p_keys[1]));
+        perform lock_key(p_buckets[1], p_keys[1]);
         select k.cut, o.size, o.modified, o.since, o::object_version as present into former
         from bucket k left join object_version o on o.bucket_id = p_buckets[1] and o.key = p_keys[1] and o.latest
         where k.bucket_id = p_buckets[1] and is_ordinary(k) and (o.key is null or is_ordinary(o));
@@ -271,7 +271,7 @@ declare
     attempts integer := 0;
     alive integer;
 begin
-    perform lock_bucket(p_bucket), pg_advisory_xact_lock(name_hash(p_bucket, p_key));
+    perform lock_key(p_bucket, p_key);
     select b.versioning into versioning from bucket b where b.bucket_id = p_bucket and not b.closed;
     if not found then
         outcome := 'NO_SUCH_BUCKET';

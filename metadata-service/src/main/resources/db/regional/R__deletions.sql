@@ -32,7 +32,7 @@ declare
     fresh object_version;
     heir object_version;
 begin
-    perform lock_bucket(p_bucket), pg_advisory_xact_lock(name_hash(p_bucket, p_key));
+    perform lock_key(p_bucket, p_key);
     select b.versioning, b.layered, b.base_id is not null, b.cut into versioning, layered, branch, cut
     from bucket b where b.bucket_id = p_bucket and not b.closed;
     if not found then
@@ -192,7 +192,7 @@ declare
     batch_time timestamptz;
 begin
     if alone then
-        perform lock_bucket(p_buckets[1]), pg_advisory_xact_lock(name_hash(p_buckets[1], p_keys[1]));
+        perform lock_key(p_buckets[1], p_keys[1]);
     else
         locked := array(select try_lock_key(id, key) from unnest(p_buckets, p_keys) as one (id, key));
     end if;

@@ -51,7 +51,14 @@ as $$ select pg_advisory_xact_lock(uuid_hash_extended(p_bucket, 3)) $$;
 create or replace function name_hash(p_bucket uuid, p_name text) returns bigint language sql immutable parallel safe
 as $$ select hashtextextended(p_name collate "C", uuid_hash_extended(p_bucket, 1)) $$;
 
--- The locks for a change of one object, if they are free.
+-- The lock of a key includes the shared lock of its bucket, because restores, merges and purges change keys while they
+-- hold only the lock of the bucket, alone.
+create or replace function lock_key(p_bucket uuid, p_key text) returns void language plpgsql as $$
+begin
+    perform lock_bucket(p_bucket), pg_advisory_xact_lock(name_hash(p_bucket, p_key));
+end $$;
+
+-- Like lock_key, if the locks are free.
 create or replace function try_lock_key(p_bucket uuid, p_key text) returns boolean language sql volatile
 as $$
     select pg_try_advisory_xact_lock_shared(high_half(p_bucket), low_half(p_bucket))

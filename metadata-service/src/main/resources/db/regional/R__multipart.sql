@@ -93,8 +93,7 @@ create or replace function begin_completion(
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
 begin
-    perform lock_bucket(p_bucket), lock_upload(p_bucket, p_upload, true),
-        pg_advisory_xact_lock(name_hash(p_bucket, p_key));
+    perform lock_bucket(p_bucket), lock_upload(p_bucket, p_upload, true), lock_key(p_bucket, p_key);
     select b.versioning <> 0 into versioned from bucket b where b.bucket_id = p_bucket and not b.closed;
     if not found then
         outcome := 'NO_SUCH_BUCKET';

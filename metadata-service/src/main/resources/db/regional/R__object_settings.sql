@@ -114,7 +114,7 @@ declare
     replica object_version;
     merged object_version;
 begin
-    perform lock_bucket(p_bucket), pg_advisory_xact_lock(name_hash(p_bucket, p_key));
+    perform lock_key(p_bucket, p_key);
     perform settle_key(p_bucket, p_key);
     stored := find_version(p_bucket, p_key, p_version);
     if stored.key is null then
@@ -156,7 +156,7 @@ declare
     found_version object_version;
     changed object_version;
 begin
-    perform lock_bucket(p_bucket), pg_advisory_xact_lock(name_hash(p_bucket, p_key));
+    perform lock_key(p_bucket, p_key);
     perform from bucket b where b.bucket_id = p_bucket and not b.closed;
     if not found then
         outcome := 'NO_SUCH_BUCKET';
@@ -199,7 +199,7 @@ declare
     found_version object_version;
     changed object_version;
 begin
-    perform lock_bucket(p_bucket), pg_advisory_xact_lock(name_hash(p_bucket, p_key));
+    perform lock_key(p_bucket, p_key);
     perform from bucket b where b.bucket_id = p_bucket and not b.closed;
     if not found then
         outcome := 'NO_SUCH_BUCKET';
@@ -238,7 +238,7 @@ create or replace function hold_object(
 declare
     v object_version;
 begin
-    perform lock_bucket(p_bucket), pg_advisory_xact_lock(name_hash(p_bucket, p_key));
+    perform lock_key(p_bucket, p_key);
     perform from bucket b where b.bucket_id = p_bucket and not b.closed;
     if not found then
         outcome := 'NO_SUCH_BUCKET';

@@ -34,16 +34,18 @@ begin
     end if;
 end $$;
 
--- Deletes up to p_limit entries of a bucket, unless its replication was started again. Returns their number.
+-- Deletes up to p_limit entries of a bucket, unless its replication was started again. Returns their number. The
+-- first entry of each key is deleted last, because the others would wait for it after a new start.
 create or replace function delete_unreplicated_versions(p_bucket uuid, p_limit integer) returns integer
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
     deleted integer;
 begin
+    perform lock_bucket(p_bucket);
     delete from unreplicated_version where ctid = any (array(
         select ctid from unreplicated_version
         where bucket_id = p_bucket and not exists (select from replicated_bucket r where r.bucket_id = p_bucket)
-        limit p_limit));
+        order by key desc, position desc limit p_limit));
     get diagnostics deleted = row_count;
     return deleted;
 end $$;
@@ -51,7 +53,7 @@ end $$;
 drop function if exists add_unreplicated_version(object_version, boolean);
 drop function if exists add_unreplicated_version(object_version, boolean, boolean);
 
--- Adds a version to be copied. The caller holds the lock of the key.
+-- Adds a version to be copied. The caller holds the lock of the key, or that of the bucket alone.
 create or replace function add_unreplicated_version(
     p_version object_version, p_existing boolean, p_settings_only boolean default false,
     p_restores boolean default false
@@ -143,6 +145,28 @@ begin
             limit 1000 for update skip locked) as early));
 end $$;
 
+-- Makes entries available that wait although their key has no earlier one. Earlier releases could leave such entries,
+-- and no other function would ever lease them. It reads only the oldest waiting entries of each bucket: all others stop
+-- waiting in time, so the abandoned ones become the oldest.
+create or replace function resume_abandoned_entries() returns void
+language plpgsql as $$
+begin
+    update unreplicated_version v set due = now()
+    where v.ctid = any (array(
+        select abandoned.row_id from replicated_bucket r
+        cross join lateral (
+            select u.key, u.position from unreplicated_version u
+            where u.bucket_id = r.bucket_id and u.due = 'infinity' order by u.position limit 10) as oldest
+        cross join lateral (
+            select u.ctid as row_id from unreplicated_version u
+            where u.bucket_id = r.bucket_id and u.key = oldest.key and u.position = oldest.position
+                and u.due = 'infinity' and not exists (
+                    select from unreplicated_version e
+                    where e.bucket_id = u.bucket_id and e.key = u.key and e.position < u.position and not e.failing
+                    offset 0)
+            for update skip locked) as abandoned));
+end $$;
+
 drop function if exists lease_unreplicated_versions(integer, interval);
 drop function if exists complete_replication(uuid, text, bigint, interval);
 
@@ -159,7 +183,7 @@ declare
     scanned uuid;
     available integer;
 begin
-    perform correct_times_of_entries();
+    perform correct_times_of_entries(), resume_abandoned_entries();
     for scanned in
         select r.bucket_id from replicated_bucket r
         where r.scanned_key is not null and not is_paused(r.retry_at) order by random() limit 5
@@ -200,7 +224,7 @@ language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = o
 declare
     done unreplicated_version;
 begin
-    perform pg_advisory_xact_lock(name_hash(p_bucket, p_key));
+    perform lock_key(p_bucket, p_key);
     delete from unreplicated_version v where v.bucket_id = p_bucket and v.key = p_key and v.position = p_position
     returning * into done;
     if done.failing then
@@ -226,7 +250,7 @@ create or replace function fail_replication(
 ) returns void
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 begin
-    perform pg_advisory_xact_lock(name_hash(p_bucket, p_key));
+    perform lock_key(p_bucket, p_key);
     update unreplicated_version v set
         due = now() + p_pause, last_error = p_error, failing = v.failing or p_failing, existing = v.existing or p_failing
     where v.bucket_id = p_bucket and v.key = p_key and v.position = p_position;

@@ -28,6 +28,7 @@ import dev.anvil.metadata.object.ObjectTagAclAndLockUpdater;
 import dev.anvil.metadata.object.ObjectVersionCommitter;
 import dev.anvil.metadata.object.ObjectVersionDeleter;
 import dev.anvil.metadata.object.ObjectVersionFinder;
+import dev.anvil.metadata.rpc.Eventually;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
@@ -47,6 +48,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -212,6 +215,26 @@ public final class RegionalCatalogue implements AutoCloseable {
                 null,
                 WritePreconditions.NONE,
                 null);
+    }
+
+    /**
+     * Executes the first step in a transaction, which is committed when the second one has ended or waits for one of
+     * its locks. Returns the result of the second step.
+     */
+    public <T> T overlap(Runnable first, Supplier<T> second) {
+        return database.transaction(transaction -> {
+                    first.run();
+                    CompletableFuture<T> result = CompletableFuture.supplyAsync(second, Thread::startVirtualThread);
+                    JdbcClient.StatementSpec blocks = transaction.sql("""
+                            select exists (
+                                select from pg_locks
+                                where not granted and pg_backend_pid() = any (pg_blocking_pids(pid)))""");
+                    Eventually.holds(
+                            "the second step has ended or waits",
+                            () -> result.isDone() || blocks.query(Boolean.class).single());
+                    return result;
+                })
+                .join();
     }
 
     /** Deletes all history that has expired. By default, buckets keep none. */

@@ -56,6 +56,9 @@ class VersionedMigrationsTest {
             entry(
                     "regional/V13__conditions_of_uploads.sql",
                     "8221049339834fc2a356d5d3c454cc7bbff3ec24e9d17cb32052bd528923f4f7"),
+            entry(
+                    "regional/V14__waiting_replications.sql",
+                    "6a39bbb77b1a43956e42ad88a825c659467eb7ce7d6830a3bf178bae93743596"),
             entry("regional/V12__old_shards.sql", "58e493005cd3cb000e087e6cb3379a5a165caede6d3ded873faac13d3c0ccd5b"));
 
     @Test

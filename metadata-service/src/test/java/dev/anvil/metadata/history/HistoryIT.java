@@ -250,6 +250,27 @@ class HistoryIT {
                 .isEqualTo(versions(bucket));
     }
 
+    /** A step of a restore holds the lock of the bucket alone, and none of a key. */
+    @Test
+    void aRestoredVersionIsReplicatedAlsoIfTheVersionBeforeItIsCompletedDuringTheStep() {
+        BucketId bucket = HISTORY.bucket(Versioning.ENABLED);
+        CATALOGUE.put(bucket, "k", 1);
+        BucketId past = HISTORY.now(bucket);
+        CATALOGUE.database.call("select start_replication(?)", bucket.value());
+        CATALOGUE.put(bucket, "k", 2);
+        UUID change = HISTORY.changes.start(RestoreOrMergeRequest.restore(bucket, past, "", false), null);
+        HISTORY.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
+
+        List<@Nullable String> next =
+                CATALOGUE.overlap(() -> HISTORY.changes.advance(change, 1, Duration.ZERO), () -> column("""
+                        select next.version_id::text
+                        from unreplicated_version done,
+                            complete_replication(done.bucket_id, done.key, done.position, '1 minute') next
+                        where done.bucket_id = ?""", bucket));
+
+        assertThat(next).containsExactly(CATALOGUE.get(bucket, "k").version().hyphenated());
+    }
+
     @ParameterizedTest
     @EnumSource(Versioning.class)
     void anExpiredObjectStaysInSnapshotsAndIsNotExpiredAgainAfterItsRestore(Versioning versioning) {

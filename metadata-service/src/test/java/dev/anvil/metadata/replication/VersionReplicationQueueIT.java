@@ -91,6 +91,63 @@ final class VersionReplicationQueueIT {
     }
 
     @Test
+    void partlyDeletedQueueKeepsTheFirstVersionOfEachKey() {
+        startReplication();
+        VersionId first = put("a");
+        put("a");
+        versions.stopReplication(bucket);
+
+        assertThat(deleteEntries(1)).isEqualTo(1);
+
+        assertThat(availableVersions()).containsExactly(first);
+    }
+
+    @Test
+    void deletionOfTheQueueDoesNotOverlapWithANewStart() {
+        startReplication();
+        put("a");
+        versions.stopReplication(bucket);
+
+        VersionId second = CATALOGUE.overlap(() -> deleteEntries(10), () -> {
+            startReplication();
+            return put("a");
+        });
+
+        assertThat(availableVersions()).containsExactly(second);
+    }
+
+    @Test
+    void versionThatWaitsForNoOtherBecomesAvailable() throws InterruptedException {
+        startReplication();
+        assertThat(lease()).as("existing versions").isEmpty();
+        VersionId leased = put("b");
+        put("b");
+        VersionId first = put("a");
+        VersionId second = put("a");
+        execute("update unreplicated_version set due = 'infinity' where bucket_id = ? and key = 'a'");
+
+        List<UnreplicatedVersion> heads = lease();
+
+        assertThat(heads).extracting(UnreplicatedVersion::version).containsExactlyInAnyOrder(leased, first);
+        assertThat(lease()).as("while the first ones are leased").isEmpty();
+        assertThat(heads.stream().flatMap(head -> versions.complete(head, LEASE).stream()))
+                .extracting(UnreplicatedVersion::version)
+                .contains(second);
+    }
+
+    private int deleteEntries(int limit) {
+        return CATALOGUE.database.value(
+                Integer.class, "select delete_unreplicated_versions(?, ?)", bucket.value(), limit);
+    }
+
+    private List<VersionId> availableVersions() {
+        return CATALOGUE.database.list(
+                (row, _) -> VersionUuidConverter.ofUuid(row.getObject(1, UUID.class)),
+                "select version_id from unreplicated_version where bucket_id = ? and due < 'infinity'",
+                bucket.value());
+    }
+
+    @Test
     void allExistingVersionsAreReturned() throws InterruptedException {
         List<VersionId> existing = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
