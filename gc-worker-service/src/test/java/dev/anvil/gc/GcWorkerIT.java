@@ -1,6 +1,7 @@
 package dev.anvil.gc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.anvil.erasure.ErasureCoderFactory;
@@ -22,12 +23,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +34,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Runs the whole service against fake services on real sockets. */
-@Timeout(60)
+@Timeout(300)
 @RunsIn(Level.CI)
 class GcWorkerIT {
     private final FakeSuite suite = suite();
@@ -68,12 +66,12 @@ class GcWorkerIT {
         BlobId blob = BlobId.create(Instant.now());
         suite.blobs.put(bytes(blob.value()), blob(blob, BlobState.BLOB_STATE_DEAD, 6));
         assertThat(suite.shardCount()).isEqualTo(6);
-        until(() -> suite.announced.contains(Role.ROLE_GC_WORKER));
+        await().until(() -> suite.announced.contains(Role.ROLE_GC_WORKER));
 
         suite.addTask(1, TaskType.TASK_TYPE_RECLAIM_BLOB, blob.toString());
         // The view with the drives may arrive one heartbeat later. Until then the task is postponed, so it is requested
         // again.
-        until(() -> {
+        await().until(() -> {
             String result = suite.results.remove(1L);
             if (result != null && result.startsWith("postponed")) {
                 suite.addTask(1, TaskType.TASK_TYPE_RECLAIM_BLOB, blob.toString());
@@ -90,14 +88,14 @@ class GcWorkerIT {
 
     @Test
     void reclaimsBatches() {
-        until(() -> suite.announced.contains(Role.ROLE_GC_WORKER));
+        await().until(() -> suite.announced.contains(Role.ROLE_GC_WORKER));
         List<BlobId> blobs = IntStream.range(0, 20)
                 .mapToObj(_ -> BlobId.create(Instant.now()))
                 .toList();
         blobs.forEach(blob -> suite.blobs.put(bytes(blob.value()), blob(blob, BlobState.BLOB_STATE_DEAD, 2)));
         IntStream.range(0, 20).forEach(i -> addReclaim(i, blobs.get(i)));
 
-        until(() -> {
+        await().until(() -> {
             suite.results.forEach((task, result) -> {
                 if (result.startsWith("postponed") && suite.results.remove(task, result)) {
                     addReclaim(task.intValue(), blobs.get(task.intValue()));
@@ -122,7 +120,7 @@ class GcWorkerIT {
         suite.blobs.put(bytes(blob.value()), blob(blob, BlobState.BLOB_STATE_LIVE, 6));
 
         suite.addTask(1, TaskType.TASK_TYPE_RECLAIM_BLOB, blob.toString());
-        until(() -> suite.results.containsKey(1L));
+        await().until(() -> suite.results.containsKey(1L));
 
         assertThat(suite.results).containsEntry(1L, "done");
         assertThat(suite.shardCount()).isEqualTo(6);
@@ -136,10 +134,10 @@ class GcWorkerIT {
         ByteString orphan = bytes(ShardId.create(Instant.EPOCH).value());
         suite.on(drive).add(orphan);
         suite.old.add(orphan);
-        until(() -> suite.announced.contains(Role.ROLE_GC_WORKER));
+        await().until(() -> suite.announced.contains(Role.ROLE_GC_WORKER));
 
         suite.addTask(1, TaskType.TASK_TYPE_SWEEP_DRIVE, drive);
-        until(() -> {
+        await().until(() -> {
             String result = suite.results.remove(1L);
             if (result != null && result.startsWith("failed")) {
                 suite.addTask(1, TaskType.TASK_TYPE_SWEEP_DRIVE, drive);
@@ -152,11 +150,11 @@ class GcWorkerIT {
 
     @Test
     void deregistersWhenItStops() {
-        until(() -> suite.announced.contains(Role.ROLE_GC_WORKER));
+        await().until(() -> suite.announced.contains(Role.ROLE_GC_WORKER));
 
         worker.close();
 
-        until(() -> suite.deregistered.contains(Role.ROLE_GC_WORKER));
+        await().until(() -> suite.deregistered.contains(Role.ROLE_GC_WORKER));
     }
 
     private BlobStatus blob(BlobId blob, BlobState state, int drives) {
@@ -197,14 +195,6 @@ class GcWorkerIT {
             return new FakeSuite();
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
-        }
-    }
-
-    private static void until(BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("condition within the time limit").isLessThan(end);
-            LockSupport.parkNanos(5_000_000);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.anvil.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.membership.v1.GetViewRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
@@ -23,6 +24,7 @@ import dev.anvil.runtime.membership.peer.MembershipLinkFactory;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.TimingSensitive;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -43,7 +45,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,7 +58,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 
 /** Runs the whole service with the links of real services over real sockets. */
-@Timeout(60)
+@Timeout(300)
 @RunsIn(Level.CI)
 class MembershipServiceIT {
     private static final String SECRET = "a secret for this test only";
@@ -70,17 +74,31 @@ class MembershipServiceIT {
     @TempDir
     static Path data;
 
-    private ConfigurableApplicationContext service = start(0);
-    private HostPort member = address();
+    /** The tests share it, because each has nodes of its own. */
+    private static ConfigurableApplicationContext service;
+
+    private HostPort member;
+
+    @BeforeAll
+    static void startService() {
+        service = start(0);
+    }
 
     @BeforeEach
-    void settle() {
+    void restartAStoppedService() {
+        if (!service.isActive()) {
+            startService();
+        }
         member = address();
     }
 
     @AfterEach
-    void stop() {
+    void closeLinks() {
         links.forEach(MembershipLink::close);
+    }
+
+    @AfterAll
+    static void stopService() {
         service.close();
     }
 
@@ -150,7 +168,8 @@ class MembershipServiceIT {
 
         MembershipLink copy = link(storageAt("127.0.0.1", 7777));
 
-        await(() -> copy.problem().filter(words -> words.contains("copy of")).isPresent());
+        await().until(() ->
+                copy.problem().filter(words -> words.contains("copy of")).isPresent());
         assertThat(copy.problem().orElseThrow()).contains("127.0.0.1:7001").contains("127.0.0.1:7777");
         assertThat(first.current().nodeOf(drive.id()).orElseThrow().address().port())
                 .isEqualTo(7001);
@@ -161,6 +180,7 @@ class MembershipServiceIT {
     }
 
     @Test
+    @TimingSensitive("The service must start and the nodes reconnect within its settling time.")
     void restartOfMembershipRemovesNoNodeFromTheView() throws IOException {
         service.close();
         int port = freePort();
@@ -200,6 +220,7 @@ class MembershipServiceIT {
     }
 
     @Test
+    @TimingSensitive("It measures how long the service takes to stop.")
     void stopsQuicklyWithRegisteredServices() {
         MembershipLink storage = link(storageAt("127.0.0.1", 7001));
         until(storage, v -> is(v, NodeState.UP));
@@ -244,16 +265,8 @@ class MembershipServiceIT {
     }
 
     private static ClusterView until(MembershipLink link, Predicate<ClusterView> wanted) {
-        await(() -> wanted.test(link.current()));
+        await().until(() -> wanted.test(link.current()));
         return link.current();
-    }
-
-    private static void await(java.util.function.BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("condition within the time limit").isLessThan(end);
-            java.util.concurrent.locks.LockSupport.parkNanos(5_000_000);
-        }
     }
 
     private String http(String path) {

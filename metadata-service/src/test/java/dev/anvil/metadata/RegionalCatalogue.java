@@ -1,5 +1,7 @@
 package dev.anvil.metadata;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionSucceeded;
@@ -28,7 +30,6 @@ import dev.anvil.metadata.object.ObjectTagAclAndLockUpdater;
 import dev.anvil.metadata.object.ObjectVersionCommitter;
 import dev.anvil.metadata.object.ObjectVersionDeleter;
 import dev.anvil.metadata.object.ObjectVersionFinder;
-import dev.anvil.metadata.rpc.Eventually;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
@@ -229,9 +230,8 @@ public final class RegionalCatalogue implements AutoCloseable {
                             select exists (
                                 select from pg_locks
                                 where not granted and pg_backend_pid() = any (pg_blocking_pids(pid)))""");
-                    Eventually.holds(
-                            "the second step has ended or waits",
-                            () -> result.isDone() || blocks.query(Boolean.class).single());
+                    await("the second step has ended or waits")
+                            .until(() -> result.isDone() || blocks.query(Boolean.class).single());
                     return result;
                 })
                 .join();

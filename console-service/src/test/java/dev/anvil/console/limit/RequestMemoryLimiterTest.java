@@ -1,5 +1,7 @@
 package dev.anvil.console.limit;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,6 +32,7 @@ class RequestMemoryLimiterTest {
     }
 
     @Test
+    @RunsIn(Level.CI)
     void aRequestKeepsItsMemoryUntilItEnds() {
         HttpServletRequest first = requestOf("alice");
         HttpServletRequest second = requestOf("bob");

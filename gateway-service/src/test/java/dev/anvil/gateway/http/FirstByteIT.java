@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.TimingSensitive;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ class FirstByteIT {
     private static final int LARGE = 16 << 20;
 
     @Test
+    @TimingSensitive("The gateway must begin its response within the pause of the client.")
     void timeToFirstByteExcludesTheClientsReadTime() throws Exception {
         try (TestGateway gateway = TestGateway.start();
                 RawClient client = new RawClient(gateway.s3Port())) {

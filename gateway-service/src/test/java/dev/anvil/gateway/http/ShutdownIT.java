@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.gateway.http.RawClient.Response;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.TimingSensitive;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,6 +20,7 @@ final class ShutdownIT {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     @Test
+    @TimingSensitive("The requests must arrive within the drain delay.")
     void readinessEndsBeforeThePortCloses() throws Exception {
         TestGateway gateway = TestGateway.start("--anvil.drain.delay=2s");
         int port = gateway.s3Port();

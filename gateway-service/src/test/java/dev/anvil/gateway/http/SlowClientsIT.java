@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.TimingSensitive;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -66,6 +67,7 @@ class SlowClientsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @TimingSensitive("Other clients must be served within ten seconds.")
     void incompleteRequestHeadsDoNotBlockOthers(boolean commonPort) throws IOException {
         int port = commonPort ? gateway.apiPort() : gateway.s3Port();
         List<RawClient> slow = new ArrayList<>();
@@ -82,6 +84,7 @@ class SlowClientsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @TimingSensitive("Other clients must be served within ten seconds.")
     void unreadResponsesDoNotBlockOthers(boolean commonPort) throws IOException {
         int port = commonPort ? gateway.apiPort() : gateway.s3Port();
         try (RawClient client = new RawClient(port)) {
@@ -121,6 +124,7 @@ class SlowClientsIT {
     }
 
     @Test
+    @TimingSensitive("Other clients must be served within ten seconds.")
     void slowFormUploadsDoNotBlockOthers() throws IOException {
         List<RawClient> slow = new ArrayList<>();
         try {

@@ -2,7 +2,11 @@ package dev.anvil.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.ListBucketsRequest;
 import dev.anvil.api.v1.ListBucketsResponse;
@@ -24,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -32,6 +37,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Both ports of a gateway use TLS, and renewed certificate files are loaded. */
 @RunsIn(Level.CI)
@@ -103,8 +109,7 @@ class TlsIT {
                         .isInstanceOf(SSLHandshakeException.class);
                 listBuckets(channel);
                 // An incomplete renewal is ignored.
-                Files.writeString(folder.resolve("certificate.pem"), "no certificate");
-                TimeUnit.SECONDS.sleep(5);
+                breakTheCertificate();
                 assertThat(serial(gateway.apiPort(), second.context()))
                         .isEqualTo(second.certificate().getSerialNumber());
             } finally {
@@ -149,17 +154,27 @@ class TlsIT {
         }
     }
 
-    private static void until(int port, SelfSigned expected) throws Exception {
-        long limit = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-        while (true) {
-            try {
-                assertThat(serial(port, expected.context()))
-                        .isEqualTo(expected.certificate().getSerialNumber());
-                return;
-            } catch (SSLHandshakeException _) {
-                assertThat(System.nanoTime()).as("still the old certificate").isLessThan(limit);
-                TimeUnit.MILLISECONDS.sleep(200);
-            }
+    private static void until(int port, SelfSigned expected) {
+        await().pollInterval(Duration.ofMillis(200))
+                .ignoreExceptionsInstanceOf(SSLHandshakeException.class)
+                .until(() -> serial(port, expected.context())
+                        .equals(expected.certificate().getSerialNumber()));
+    }
+
+    /** Returns when the gateway has tried to load the file, and has logged the failure. */
+    private static void breakTheCertificate() throws IOException {
+        Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        root.addAppender(log);
+        try {
+            Files.writeString(folder.resolve("certificate.pem"), "no certificate");
+            await().until(() -> log.list.stream()
+                    .anyMatch(event ->
+                            event.getThreadName().equals("ssl-bundle-watcher") && event.getThrowableProxy() != null));
+        } finally {
+            root.detachAppender(log);
         }
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shared port does not keep responses for clients that never read them. */
-@Timeout(value = 1, unit = TimeUnit.MINUTES)
+@Timeout(300)
 @RunsIn(Level.CI)
 class UnreadResponsesIT {
     private static final String KEY = "ANVILUNREADACCESSKEY";

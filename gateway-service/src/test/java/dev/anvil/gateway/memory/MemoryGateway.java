@@ -84,11 +84,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.util.ClassUtils;
 
 /**
  * All S3 handlers with their ports in memory. Requests have the form that S3 clients send, after verification of their
@@ -110,6 +113,13 @@ public final class MemoryGateway implements AutoCloseable {
     public final ObjectDataKeyFactory keys = ObjectDataKeyFactory.of(new byte[32]);
     public final ContentReader reader;
     public final ContentWriter writer;
+
+    /** Found once, because a scan takes longer than most tests. */
+    private static final Class<?>[] COMPONENTS = new ClassPathScanningCandidateComponentProvider(true)
+            .findCandidateComponents("dev.anvil.gateway.s3").stream()
+                    .map(component ->
+                            ClassUtils.resolveClassName(Objects.requireNonNull(component.getBeanClassName()), null))
+                    .toArray(Class<?>[]::new);
 
     private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
     private RequestHeaders lastHeaders = RequestHeaders.of(Map.of());
@@ -188,7 +198,7 @@ public final class MemoryGateway implements AutoCloseable {
                 return false;
             }
         });
-        context.scan("dev.anvil.gateway.s3");
+        context.register(COMPONENTS);
         context.refresh();
     }
 

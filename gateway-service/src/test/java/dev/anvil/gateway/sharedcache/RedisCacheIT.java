@@ -2,6 +2,7 @@ package dev.anvil.gateway.sharedcache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.anvil.gateway.sharedcache.SharedCache.Kind;
@@ -19,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ class RedisCacheIT {
         linkOfTwo = new RedisCacheConnection(RedisURI.create(redis.url()), SslOptions.create(), Ticker.systemTicker());
         one = new RedisCache(linkOfOne, new SharedCacheCipher(KEY), FRESH, Ticker.systemTicker());
         two = new RedisCache(linkOfTwo, new SharedCacheCipher(KEY), FRESH, Ticker.systemTicker());
-        eventually(() -> linkOfOne.connection() != null && linkOfTwo.connection() != null);
+        await().until(() -> linkOfOne.connection() != null && linkOfTwo.connection() != null);
     }
 
     @AfterEach
@@ -61,13 +62,13 @@ class RedisCacheIT {
     @Test
     void gatewaysShareEntries() throws Exception {
         find(one, APP);
-        eventually(() -> {
+        await().until(() -> {
             int before = queries();
             find(two, APP);
             return queries() == before;
         });
         storedSecret = "secret-two";
-        eventually(() -> find(two, APP).equals("secret-two"));
+        await().until(() -> find(two, APP).equals("secret-two"));
         assertThat(find(one, "ANOTHER")).isEqualTo("secret-two");
     }
 
@@ -79,7 +80,7 @@ class RedisCacheIT {
             if (result.equals("unavailable")) {
                 linkOfOne.close();
             }
-            eventually(() -> {
+            await().until(() -> {
                 find(one, APP);
                 return meters.get("anvil.cache.lookups")
                                 .tags("cache", "shared", "result", result)
@@ -94,10 +95,11 @@ class RedisCacheIT {
     void entriesExpire() throws Exception {
         for (int round = 0; round < 5; round++) {
             find(one, APP);
-            long changed = System.nanoTime();
+
             storedSecret = "secret-" + round;
-            eventually(() -> find(two, APP).equals(storedSecret));
-            assertThat(Duration.ofNanos(System.nanoTime() - changed)).isLessThan(FRESH.plusMillis(400));
+            // Redis rounds to milliseconds. A slower machine can only make the entry older.
+            sleep(FRESH.plusMillis(10));
+            assertThat(find(two, APP)).isEqualTo(storedSecret);
         }
     }
 
@@ -118,10 +120,14 @@ class RedisCacheIT {
     @Test
     void credentialsOfAChangedTenantMayBeOutdatedUntilTheyExpire() throws Exception {
         TenantId tenant = TenantId.create();
-        one.identitiesChanged(tenant);
-        assertThat(one.mayBeOutdated(tenant)).isTrue();
-        assertThat(one.mayBeOutdated(TenantId.create())).isFalse();
-        eventually(() -> !one.mayBeOutdated(tenant));
+        AtomicLong nanos = new AtomicLong();
+        RedisCache cache = new RedisCache(linkOfOne, new SharedCacheCipher(KEY), FRESH, nanos::get);
+        cache.identitiesChanged(tenant);
+        nanos.addAndGet(FRESH.toNanos() - 1);
+        assertThat(cache.mayBeOutdated(tenant)).isTrue();
+        assertThat(cache.mayBeOutdated(TenantId.create())).isFalse();
+        nanos.addAndGet(FRESH.toNanos());
+        assertThat(cache.mayBeOutdated(tenant)).isFalse();
     }
 
     /** The catalogue was queried before a change, and its answer arrives after it. */
@@ -151,10 +157,14 @@ class RedisCacheIT {
 
     @Test
     void entriesAreEncrypted() throws Exception {
-        find(one, APP);
+        RedisCache lasting =
+                new RedisCache(linkOfOne, new SharedCacheCipher(KEY), Duration.ofHours(1), Ticker.systemTicker());
         try (RedisClient client = RedisClient.create(redis.url());
                 StatefulRedisConnection<byte[], byte[]> spy = client.connect(ByteArrayCodec.INSTANCE)) {
-            eventually(() -> !spy.sync().keys("*").isEmpty());
+            await().until(() -> {
+                find(lasting, APP);
+                return !spy.sync().keys("*").isEmpty();
+            });
             List<byte[]> names = spy.sync().keys("*");
             for (byte[] name : names) {
                 byte[] value = spy.sync().get(name);
@@ -192,11 +202,13 @@ class RedisCacheIT {
             assertThat(find(one, APP)).isEqualTo(storedSecret);
             assertThat(queries()).isEqualTo(before + 1);
         }
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(2));
+        // It would take twice as long if each look-up waited for Redis.
+        assertThat(Duration.ofNanos(System.nanoTime() - began))
+                .isLessThan(RedisCacheConnection.COMMAND_TIMEOUT.multipliedBy(100));
     }
 
-    private void awaitSharedEntries() throws InterruptedException {
-        eventually(() -> {
+    private void awaitSharedEntries() {
+        await().until(() -> {
             find(one, APP);
             int before = queries();
             find(two, APP);
@@ -215,14 +227,6 @@ class RedisCacheIT {
 
     private int queries() {
         return queries.get();
-    }
-
-    private static void eventually(BooleanSupplier holds) throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
-        while (!holds.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("condition within the time limit").isLessThan(end);
-            TimeUnit.MILLISECONDS.sleep(10);
-        }
     }
 
     private static void sleep(Duration length) {

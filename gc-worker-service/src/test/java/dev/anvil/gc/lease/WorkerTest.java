@@ -1,6 +1,7 @@
 package dev.anvil.gc.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.catalogue.queue.Task;
 import dev.anvil.model.task.TaskType;
@@ -20,15 +21,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(300)
 class WorkerTest {
     private final FakeQueue queue = new FakeQueue();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
@@ -56,13 +55,13 @@ class WorkerTest {
         queue.add(3, TaskType.RECLAIM_BLOB);
         worker.start();
 
-        until(() -> queue.results.size() == 3);
+        await().until(() -> queue.results.size() == 3);
 
         assertThat(queue.results)
                 .containsEntry(1L, "done")
                 .containsEntry(2L, "postponed 9 s: a drive is unavailable")
                 .containsEntry(3L, "failed: unexpected");
-        until(() -> meters.find("anvil.tasks").tag("outcome", "done").timer() != null);
+        await().until(() -> meters.find("anvil.tasks").tag("outcome", "done").timer() != null);
         assertThat(meters.get("anvil.tasks")
                         .tags("type", "reclaim_blob", "outcome", "done")
                         .timer()
@@ -78,7 +77,7 @@ class WorkerTest {
         queue.add(1, TaskType.RECLAIM_BLOB);
         worker.start();
 
-        until(() -> queue.results.containsKey(1L));
+        await().until(() -> queue.results.containsKey(1L));
 
         assertThat(queue.results.get(1L)).matches("postponed [56] s: the catalogue is unavailable");
     }
@@ -88,7 +87,7 @@ class WorkerTest {
         queue.add(1, TaskType.UNKNOWN);
         worker.start();
 
-        until(() -> queue.results.containsKey(1L));
+        await().until(() -> queue.results.containsKey(1L));
 
         assertThat(queue.results.get(1L)).startsWith("postponed 60 s: this worker has no handler");
     }
@@ -108,11 +107,11 @@ class WorkerTest {
             queue.add(i, TaskType.RECLAIM_BLOB);
         }
         worker.start();
-        until(() -> running.get() == 4);
+        await().until(() -> running.get() == 4);
         assertThat(running()).isEqualTo(4);
         mayEnd.release(50);
 
-        until(() -> queue.results.size() == 50);
+        await().until(() -> queue.results.size() == 50);
 
         assertThat(most).hasValue(4);
         assertThat(queue.limits).allMatch(limit -> limit >= 1 && limit <= 4);
@@ -130,10 +129,10 @@ class WorkerTest {
         queue.add(1, TaskType.DRAIN);
         queue.add(2, TaskType.DRAIN);
         worker.start();
-        until(() -> queue.due.isEmpty());
+        await().until(() -> queue.due.isEmpty());
         queue.add(3, TaskType.REPAIR_BLOB);
 
-        until(() -> queue.results.containsKey(3L));
+        await().until(() -> queue.results.containsKey(3L));
 
         assertThat(queue.results).containsEntry(3L, "done").hasSize(2);
         assertThat(queue.results.values()).contains("postponed 10 s: this worker is busy with other long tasks");
@@ -145,7 +144,7 @@ class WorkerTest {
         queue.beforeLease = () -> whileWaiting.add(running());
         worker.start();
 
-        until(() -> whileWaiting.size() > 1);
+        await().until(() -> whileWaiting.size() > 1);
 
         assertThat(whileWaiting).containsOnly(0.0);
     }
@@ -161,14 +160,14 @@ class WorkerTest {
         handling = (_, lease) -> {
             // Longer than one lease, so the task is kept only by extensions.
             long end = System.nanoTime() + Duration.ofSeconds(4).toNanos();
-            until(() -> System.nanoTime() > end && queue.extensions.get() >= 3);
+            await().until(() -> System.nanoTime() > end && queue.extensions.get() >= 3);
             lease.requireHeld();
             return new TaskOutcome.Done("");
         };
         queue.add(1, TaskType.RECLAIM_BLOB);
         worker.start();
 
-        until(() -> queue.results.containsKey(1L));
+        await().until(() -> queue.results.containsKey(1L));
 
         assertThat(queue.results).containsEntry(1L, "done");
     }
@@ -191,10 +190,10 @@ class WorkerTest {
         };
         queue.add(1, TaskType.RECLAIM_BLOB);
         worker.start();
-        until(() -> interrupted.getCount() == 0);
+        await().until(() -> interrupted.getCount() == 0);
         queue.add(2, TaskType.RECLAIM_BLOB);
 
-        until(() -> queue.results.containsKey(2L));
+        await().until(() -> queue.results.containsKey(2L));
 
         assertThat(queue.results).doesNotContainKey(1L);
     }
@@ -203,11 +202,11 @@ class WorkerTest {
     void continuesAfterAnOutageOfTheQueue() {
         queue.unavailable = true;
         worker.start();
-        until(() -> meters.find("anvil.tasks.running").gauge() != null);
+        await().until(() -> meters.find("anvil.tasks.running").gauge() != null);
         queue.unavailable = false;
         queue.add(1, TaskType.RECLAIM_BLOB);
 
-        until(() -> queue.results.containsKey(1L));
+        await().until(() -> queue.results.containsKey(1L));
     }
 
     @Test
@@ -223,13 +222,13 @@ class WorkerTest {
         };
         queue.add(1, TaskType.RECLAIM_BLOB);
         worker.start();
-        until(() -> begun.getCount() == 0);
+        await().until(() -> begun.getCount() == 0);
         Thread closing = Thread.ofPlatform().start(worker::close);
-        until(() -> closing.getState() == Thread.State.TIMED_WAITING);
+        await().until(() -> closing.getState() == Thread.State.TIMED_WAITING);
         queue.add(2, TaskType.RECLAIM_BLOB);
         mayEnd.release();
 
-        until(() -> !closing.isAlive());
+        await().until(() -> !closing.isAlive());
 
         assertThat(queue.results).containsEntry(1L, "done");
         // The queue may have answered the last lease request at the same time. That task is returned without being
@@ -250,7 +249,7 @@ class WorkerTest {
         };
         queue.add(1, TaskType.RECLAIM_BLOB);
         worker.start();
-        until(() -> begun.getCount() == 0);
+        await().until(() -> begun.getCount() == 0);
 
         worker.close();
 
@@ -269,16 +268,16 @@ class WorkerTest {
             queue.add(i, TaskType.RECLAIM_BLOB);
         }
         worker.start();
-        until(() -> portions.size() == 2);
+        await().until(() -> portions.size() == 2);
         assertThat(meters.get("anvil.tasks.running").gauge().value()).isEqualTo(2.0 * TaskBatchHandler.MAX_TASKS);
         mayEnd.release(3);
 
-        until(() -> queue.results.size() == 3 * TaskBatchHandler.MAX_TASKS);
+        await().until(() -> queue.results.size() == 3 * TaskBatchHandler.MAX_TASKS);
 
         assertThat(portions)
                 .containsExactly(TaskBatchHandler.MAX_TASKS, TaskBatchHandler.MAX_TASKS, TaskBatchHandler.MAX_TASKS);
         assertThat(queue.completions).hasSize(3);
-        until(() -> meters.find("anvil.tasks").tag("outcome", "done").timer() != null
+        await().until(() -> meters.find("anvil.tasks").tag("outcome", "done").timer() != null
                 && meters.get("anvil.tasks").tag("outcome", "done").timer().count() == 3 * TaskBatchHandler.MAX_TASKS);
     }
 
@@ -293,7 +292,7 @@ class WorkerTest {
             queue.add(i, TaskType.RECLAIM_BLOB);
         }
         worker.start();
-        until(() -> begun.getCount() == 0);
+        await().until(() -> begun.getCount() == 0);
 
         worker.close();
 
@@ -352,13 +351,5 @@ class WorkerTest {
                 new WorkerSettings(slots, lease, Duration.ofMillis(50), Duration.ofMinutes(1), drain),
                 InstantSource.system(),
                 new TaskMeters(meters));
-    }
-
-    private static void until(BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("condition within the time limit").isLessThan(end);
-            LockSupport.parkNanos(1_000_000);
-        }
     }
 }

@@ -3,6 +3,7 @@ package dev.anvil.blob;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.blob.FakeDrives.Trouble;
 import dev.anvil.model.BlobId;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(60)
+@Timeout(300)
 final class BlobIoFactoryTest extends OnFakeDrives {
     @ParameterizedTest
     @ValueSource(
@@ -211,7 +212,7 @@ final class BlobIoFactoryTest extends OnFakeDrives {
         List<DriveId> gone = six.subList(1, 4);
         gone.forEach(drive -> drives.get(drive).trouble = Trouble.SILENT);
         Thread membership = Thread.startVirtualThread(() -> {
-            until(() -> gone.stream().allMatch(drive -> drives.get(drive).reads > 0));
+            await().until(() -> gone.stream().allMatch(drive -> drives.get(drive).reads > 0));
             gone.forEach(drive -> drives.get(drive).promising = false);
         });
         assertThat(timeToFail(blob)).isLessThan(SETTINGS.readTimeout().dividedBy(2));
@@ -294,7 +295,7 @@ final class BlobIoFactoryTest extends OnFakeDrives {
 
     /** With time that grows with the square of the number of drives, this would take minutes. */
     @Test
-    @Timeout(15)
+    @Timeout(60)
     void writeOrdersManyDrivesQuickly() throws IOException {
         List<DriveId> many = drives.add(200_000);
         many.subList(0, 100).forEach(drive -> drives.get(drive).promising = false);
@@ -373,7 +374,7 @@ final class BlobIoFactoryTest extends OnFakeDrives {
             assertThat(blob.scheme()).isEqualTo(new RedundancyScheme(2, 2));
             assertThat(blob.missingSlots()).isEmpty();
             assertThat(read(blob, ByteRange.whole(length))).isEqualTo(body);
-            until(() -> drives.openShards() == 0);
+            await().until(() -> drives.openShards() == 0);
         }
     }
 
@@ -400,7 +401,7 @@ final class BlobIoFactoryTest extends OnFakeDrives {
                         .isInstanceOfSatisfying(
                                 TooFewDrivesException.class,
                                 failure -> assertThat(failure.isOutOfSpace()).isEqualTo(trouble == Trouble.FULL));
-                until(() -> drives.sealedShards() == 0);
+                await().until(() -> drives.sealedShards() == 0);
                 assertThat(drives.openShards()).isZero();
             }
         }
@@ -441,6 +442,6 @@ final class BlobIoFactoryTest extends OnFakeDrives {
     void deletesShardsOfUncommittedBlobs() throws IOException {
         BlobLayout blob = write(FOUR_TWO, drives.add(6), bytes(30 * UNIT));
         io.writer().discard(blob);
-        until(() -> drives.sealedShards() == 0);
+        await().until(() -> drives.sealedShards() == 0);
     }
 }

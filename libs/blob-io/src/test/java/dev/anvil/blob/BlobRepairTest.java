@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(60)
+@Timeout(300)
 final class BlobRepairTest extends OnFakeDrives {
     @ParameterizedTest
     @ValueSource(ints = {0, 100, 2 * UNIT + 1, 30 * UNIT + 3})
@@ -36,7 +36,7 @@ final class BlobRepairTest extends OnFakeDrives {
             assertThat(fresh.shard()).isNotEqualTo(old.shard());
             List<byte[]> before = drives.get(old.drive()).sealed.get(old.shard());
             List<byte[]> after = drives.get(target).sealed.get(fresh.shard());
-            assertThat(after).usingRecursiveComparison().isEqualTo(before);
+            assertThat(after).containsExactlyElementsOf(before);
             drives.get(old.drive()).trouble = Trouble.NONE;
             Map<Integer, ShardPlacement> swapped = new HashMap<>(blob.shards());
             swapped.put(slot, fresh);
@@ -73,9 +73,7 @@ final class BlobRepairTest extends OnFakeDrives {
             DriveId target = drives.add(1).getFirst();
             drives.get(old.drive()).trouble = Trouble.DEAD;
             ShardPlacement fresh = io.repairer().move(blob, slot, target, damages::add);
-            assertThat(drives.get(target).sealed.get(fresh.shard()))
-                    .usingRecursiveComparison()
-                    .isEqualTo(before);
+            assertThat(drives.get(target).sealed.get(fresh.shard())).containsExactlyElementsOf(before);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.anvil.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.blob.FakeDrives.Trouble;
 import dev.anvil.model.BlobLayout;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(60)
+@Timeout(300)
 final class BlobRewriteTest extends OnFakeDrives {
     private static final RedundancyScheme TWO_TWO = new RedundancyScheme(2, 2);
 
@@ -59,6 +60,7 @@ final class BlobRewriteTest extends OnFakeDrives {
         assertThatThrownBy(() -> io.rewriter().rewrite(blob, FOUR_TWO, targets, damages::add))
                 .isInstanceOf(ShardException.class);
 
-        until(() -> targets.stream().allMatch(drive -> drives.get(drive).sealed.isEmpty()));
+        await().until(() ->
+                targets.stream().allMatch(drive -> drives.get(drive).sealed.isEmpty()));
     }
 }

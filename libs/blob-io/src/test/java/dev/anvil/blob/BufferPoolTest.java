@@ -2,6 +2,8 @@ package dev.anvil.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +68,7 @@ class BufferPoolTest {
     }
 
     @Test
+    @RunsIn(Level.CI)
     void poolSizeIsLimitedWithManyThreads() throws Exception {
         long seed = Seed.value();
         BufferPool pool = new BufferPool(8 * STRIPE);

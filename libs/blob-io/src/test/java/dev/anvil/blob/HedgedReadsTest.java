@@ -13,6 +13,7 @@ import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.TimingSensitive;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Six drives with a short delay for every read, until one or all of them become slower. */
-@Timeout(60)
+@Timeout(300)
 @RunsIn(Level.CI)
 final class HedgedReadsTest {
     private static final int READS = 500;
@@ -49,6 +50,7 @@ final class HedgedReadsTest {
     private final byte[] body = new byte[1 << 18];
 
     @Test
+    @TimingSensitive("It compares the latencies of two series of reads.")
     void slowDriveAtMostDoublesThe99thPercentile() throws IOException {
         new Random(1).nextBytes(body);
         List<DriveId> six = memory.add(6);

@@ -1,6 +1,7 @@
 package dev.anvil.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.model.DriveId;
 import java.time.Duration;
@@ -41,10 +42,7 @@ final class HedgingTest {
         assertThat(budget.tryAcquire(100))
                 .as("budget of a tenth of the units that arrived in time")
                 .isTrue();
-        long limit = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-        while (!budget.tryAcquire(4)) {
-            assertThat(System.nanoTime()).as("the budget grows with time").isLessThan(limit);
-        }
+        await("the budget grows with time").until(() -> budget.tryAcquire(4));
     }
 
     @Test
@@ -60,20 +58,15 @@ final class HedgingTest {
     }
 
     @Test
-    void concurrentSlowReadsIncreaseThePauseOnce() throws InterruptedException {
+    void concurrentSlowReadsIncreaseThePauseOnce() {
         SlowDriveTracker slow = new SlowDriveTracker();
         DriveId drive = DriveId.create();
         for (int i = 0; i < 100; i++) {
             slow.onSlowRead(drive);
         }
         assertThat(slow.mayBePreferred(drive)).isFalse();
-        long limit = System.nanoTime() + Duration.ofSeconds(3).toNanos();
-        while (!slow.mayBePreferred(drive)) {
-            assertThat(System.nanoTime())
-                    .as("the drive is used again after a second")
-                    .isLessThan(limit);
-            Thread.sleep(10);
-        }
+        // The pause is one second. If each read had doubled it, it would be a minute.
+        await().atMost(Duration.ofSeconds(15)).until(() -> slow.mayBePreferred(drive));
         assertThat(slow.mayBePreferred(drive))
                 .as("only one read tries the drive")
                 .isFalse();

@@ -1,6 +1,6 @@
 package dev.anvil.blob;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.erasure.CodingKernelType;
 import dev.anvil.erasure.ErasureCoderFactory;
@@ -19,7 +19,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 
 /** The base of tests that use fake drives. */
@@ -50,15 +49,7 @@ abstract class OnFakeDrives {
 
     @AfterEach
     void assertAllUnitsReleased() {
-        until(() -> drives.lentUnits() == 0);
-    }
-
-    static void until(BooleanSupplier condition) {
-        long limit = System.nanoTime() + 5_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("condition within the time limit").isLessThan(limit);
-            Thread.onSpinWait();
-        }
+        await().until(() -> drives.lentUnits() == 0);
     }
 
     BlobLayout write(RedundancyScheme scheme, List<DriveId> onto, byte[] body) throws IOException {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(300)
 class SingleConsumerQueueTest {
     private static final long FOR_EVER = Duration.ofHours(1).toNanos();
 

@@ -2,6 +2,7 @@ package dev.anvil.checksum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.testkit.Level;
@@ -199,11 +200,7 @@ class Md5Test {
     }
 
     private static void awaitRest(Thread thread) {
-        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (thread.getState() != Thread.State.WAITING) {
-            assertThat(System.nanoTime()).isLessThan(end);
-            Thread.onSpinWait();
-        }
+        await().until(() -> thread.getState() == Thread.State.WAITING);
     }
 
     private static byte[] bytes(int length, long seed) {

@@ -50,7 +50,7 @@ class ClusterSimulationTest {
         }
     }
 
-    @RunsIn({Level.CI, Level.MODELS})
+    @RunsIn(Level.MODELS)
     @Test
     void twoHundredMembersAgree() {
         SimulatedCluster cluster = new SimulatedCluster(200, 0.05, seed);

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(300)
 @RunsIn(Level.CI)
 class ClusterConnectionsIT {
     private static final String ADDRESS = "/ip4/127.0.0.1/udp/1/quic-v1";

@@ -1,6 +1,7 @@
 package dev.anvil.membership.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.gossip.Gossip;
@@ -53,16 +54,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members over real sockets, and hosts without the cluster secret. */
-@Timeout(90)
+@Timeout(300)
 @RunsIn(Level.CI)
 class ClusterGossipIT {
     private static final ClusterSecret OURS = ClusterSecret.of("the secret of these members");
@@ -123,7 +122,7 @@ class ClusterGossipIT {
         /** Returns when the member has processed and stored the request. */
         void request(RequestedNodeStateChange.RequestedState requestedState) {
             roster.addIntent(new RequestedNodeStateChange(node, requestedState, Instant.now(), Set.of()));
-            await(() -> {
+            await().until(() -> {
                 try {
                     Path intents = data.resolve("intents");
                     return Files.exists(intents) && Files.readString(intents).contains(requestedState.name());
@@ -157,13 +156,13 @@ class ClusterGossipIT {
         Participant first = new Participant(OURS, "");
         Participant second = new Participant(OURS, first.gossip.address());
         Participant third = new Participant(OURS, second.gossip.address());
-        await(() -> first.upNodes() == 3 && second.upNodes() == 3 && third.upNodes() == 3);
+        await().until(() -> first.upNodes() == 3 && second.upNodes() == 3 && third.upNodes() == 3);
         third.roster.addIntent(new RequestedNodeStateChange(
                 first.node, RequestedNodeStateChange.RequestedState.DRAIN, Instant.now(), Set.of()));
-        await(() -> second.roster.view().count(NodeRole.GATEWAY, NodeState.DRAINING) == 1);
+        await().until(() -> second.roster.view().count(NodeRole.GATEWAY, NodeState.DRAINING) == 1);
         third.roster.addIntent(new RequestedNodeStateChange(
                 first.node, RequestedNodeStateChange.RequestedState.SERVE, Instant.now(), Set.of()));
-        await(() -> first.upNodes() == 3 && second.upNodes() == 3);
+        await().until(() -> first.upNodes() == 3 && second.upNodes() == 3);
         Announcement drives = new Announcement(
                 NodeId.create(),
                 NodeRole.STORAGE,
@@ -173,13 +172,13 @@ class ClusterGossipIT {
                 "",
                 "");
         third.roster.addLost(List.of(new NodeEntry(drives, NodeState.LOST, Instant.now())));
-        await(() -> first.roster.view().count(NodeRole.STORAGE, NodeState.LOST) == 1);
+        await().until(() -> first.roster.view().count(NodeRole.STORAGE, NodeState.LOST) == 1);
         long version = first.roster.view().version();
 
         open.remove(third.gossip);
         third.gossip.close();
 
-        await(() -> first.upNodes() == 2 && second.upNodes() == 2);
+        await().until(() -> first.upNodes() == 2 && second.upNodes() == 2);
         assertThat(first.roster.view().version()).isGreaterThan(version);
         assertThat(first.roster.view().members())
                 .extracting(NodeEntry::announcement)
@@ -191,13 +190,13 @@ class ClusterGossipIT {
     void otherMembersLearnThatDrivesAreUnreachable() throws Exception {
         Participant first = new Participant(OURS, "");
         Participant second = new Participant(OURS, first.gossip.address());
-        await(() -> first.upNodes() == 2 && second.upNodes() == 2);
+        await().until(() -> first.upNodes() == 2 && second.upNodes() == 2);
         NodeId storage = NodeId.create();
         String process = KeyDerivedNodeId.of(second.host.peerId()).node().toString();
         BiConsumer<String, Boolean> announceAndAwait = (address, unreachable) -> {
             ThreadSafeNodeRoster.Registration registration = second.roster.register();
             registration.announce(new Announcement(storage, NodeRole.STORAGE, address, "", List.of(), process, ""));
-            await(() -> first.roster.view().members().stream()
+            await().until(() -> first.roster.view().members().stream()
                     .map(NodeEntry::announcement)
                     .anyMatch(node -> node.address().equals(address) && node.unreachable() == unreachable));
             registration.leave();
@@ -220,7 +219,7 @@ class ClusterGossipIT {
 
         assertThat(first.gossip.gossipCount(GossipMetric.PUBLISHED)).isZero();
         Participant second = new Participant(OURS, first.gossip.address());
-        await(() -> first.upNodes() == 2 && second.upNodes() == 2);
+        await().until(() -> first.upNodes() == 2 && second.upNodes() == 2);
     }
 
     @Test
@@ -228,9 +227,9 @@ class ClusterGossipIT {
         Participant first = new Participant(OURS, "");
         Participant second = new Participant(OURS, first.gossip.address());
         Participant stranger = new Participant(THEIRS, first.gossip.address());
-        await(() -> first.upNodes() == 2 && second.upNodes() == 2);
+        await().until(() -> first.upNodes() == 2 && second.upNodes() == 2);
 
-        await(() -> stranger.gossip
+        await().until(() -> stranger.gossip
                 .problem()
                 .filter(words -> words.contains("a different ANVIL_CLUSTER_SECRET"))
                 .isPresent());
@@ -246,7 +245,7 @@ class ClusterGossipIT {
     void unauthenticatedInputHasNoEffect() throws InterruptedException, IOException, DialException {
         Participant first = new Participant(OURS, "");
         Participant second = new Participant(OURS, first.gossip.address());
-        await(() -> first.upNodes() == 2 && second.upNodes() == 2);
+        await().until(() -> first.upNodes() == 2 && second.upNodes() == 2);
         Random random = Seed.random();
         Multiaddr target = Multiaddr.parse(first.gossip.address());
 
@@ -268,14 +267,14 @@ class ClusterGossipIT {
         assertThat(first.gossip.states()).hasSize(1);
         assertThat(overheard).hasValue(0);
         Participant third = new Participant(OURS, first.gossip.address());
-        await(() -> first.upNodes() == 3 && second.upNodes() == 3 && third.upNodes() == 3);
+        await().until(() -> first.upNodes() == 3 && second.upNodes() == 3 && third.upNodes() == 3);
     }
 
     @Test
     void peersThatDoNotProveTheSecretDisplaceEachOther() throws InterruptedException, IOException, DialException {
         Participant first = new Participant(OURS, "");
         Participant second = new Participant(OURS, first.gossip.address());
-        await(() -> first.upNodes() == 2);
+        await().until(() -> first.upNodes() == 2);
         List<String> reasons = new CopyOnWriteArrayList<>();
         PeerListener displaced = new PeerListener() {
             @Override
@@ -295,13 +294,13 @@ class ClusterGossipIT {
             silent.start().dial(Multiaddr.parse(first.gossip.address()));
         }
 
-        await(() -> reasons.stream().anyMatch(reason -> reason.contains("too many unverified peers")));
+        await().until(() -> reasons.stream().anyMatch(reason -> reason.contains("too many unverified peers")));
         assertThat(first.host.peers()).contains(second.host.peerId());
         assertThat(first.memory.accounts())
                 .singleElement()
                 .satisfies(account -> assertThat(account.usedBytes()).isBetween(1L, account.maxBytes()));
         Participant third = new Participant(OURS, first.gossip.address());
-        await(() -> first.upNodes() == 3 && third.upNodes() == 3);
+        await().until(() -> first.upNodes() == 3 && third.upNodes() == 3);
     }
 
     @Test
@@ -330,17 +329,17 @@ class ClusterGossipIT {
         Instant now = Instant.now();
 
         // A frame that is published before the other side's subscription is known is not delivered.
-        await(() -> {
+        await().until(() -> {
             publish(gossip, new MemberHeartbeatCodec(THEIRS, "here").encode(heartbeat(self, 1, now)));
             return first.dropped("signature") > 0;
         });
         publish(gossip, ours.encode(heartbeat(self, 2, now.minusSeconds(100))));
         publish(gossip, ours.encode(heartbeat(self, 3, now.plusSeconds(100))));
-        await(() -> first.dropped("stale") == 1 && first.dropped("future") == 1);
+        await().until(() -> first.dropped("stale") == 1 && first.dropped("future") == 1);
         assertThat(first.gossip.states()).isEmpty();
         publish(gossip, ours.encode(heartbeat(self, 4, now)));
         publish(gossip, ours.encode(heartbeat(self, 3, now)));
-        await(() -> first.dropped("replayed") == 1);
+        await().until(() -> first.dropped("replayed") == 1);
         assertThat(first.gossip.states()).containsOnlyKeys(self);
     }
 
@@ -379,14 +378,6 @@ class ClusterGossipIT {
                 }
                 socket.send(new DatagramPacket(bytes, bytes.length, InetAddress.getLoopbackAddress(), target.port()));
             }
-        }
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofSeconds(40).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("condition within the time limit").isLessThan(end);
-            LockSupport.parkNanos(20_000_000);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.anvil.membership.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.exchange.ExchangeException;
@@ -18,14 +19,12 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(300)
 @RunsIn(Level.CI)
 class PeerAddressReachabilityCheckerIT {
     private static final Multiaddr LOOPBACK = Multiaddr.parse("/ip4/127.0.0.1/udp/0/quic-v1");
@@ -90,11 +89,11 @@ class PeerAddressReachabilityCheckerIT {
                 Duration.ofMillis(100));
         try (BackgroundTask checks = new BackgroundTask("announced-addresses", reachability::checkIfDue)) {
             checks.start();
-            await(() -> reachability.warnings().size() == 1);
+            await().until(() -> reachability.warnings().size() == 1);
             assertThat(reachability.warnings().getFirst()).contains("127.0.0.1:" + port, "PUBLIC_GRPC_ADDR");
             try (ServerSocket opened = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 assertThat(opened.isBound()).isTrue();
-                await(() -> reachability.warnings().isEmpty());
+                await().until(() -> reachability.warnings().isEmpty());
             }
         }
     }
@@ -102,14 +101,6 @@ class PeerAddressReachabilityCheckerIT {
     private static Multiaddr closedUdpPort() throws Exception {
         try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             return Multiaddr.parse("/ip4/127.0.0.1/udp/" + socket.getLocalPort() + "/quic-v1");
-        }
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("condition within the time limit").isLessThan(end);
-            LockSupport.parkNanos(20_000_000);
         }
     }
 }

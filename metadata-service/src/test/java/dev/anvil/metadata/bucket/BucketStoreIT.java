@@ -9,7 +9,7 @@ import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.Schema;
-import dev.anvil.metadata.database.TestPostgres;
+import dev.anvil.metadata.database.ServedDatabase;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
@@ -26,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -40,7 +41,7 @@ class BucketStoreIT {
     private static final int ROUNDS = 50;
 
     private static final RegionName REGION = new RegionName("here-1");
-    private static final TestPostgres DATABASE = TestPostgres.migrated(Schema.GLOBAL);
+    private static final ServedDatabase DATABASE = new ServedDatabase(Schema.GLOBAL, 8);
     private static final JdbcClient JDBC = JdbcClient.create(DATABASE.dataSource());
     private static final AtomicLong ACCOUNTS = new AtomicLong();
 
@@ -52,6 +53,11 @@ class BucketStoreIT {
             new TransactionTemplate(new JdbcTransactionManager(DATABASE.dataSource())),
             new CacheInvalidationNotifier(JDBC),
             InstantSource.system());
+
+    @AfterAll
+    static void close() {
+        DATABASE.close();
+    }
 
     @BeforeAll
     static void regions() {

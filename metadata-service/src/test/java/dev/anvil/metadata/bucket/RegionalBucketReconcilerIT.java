@@ -2,6 +2,7 @@ package dev.anvil.metadata.bucket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.NewBucket;
@@ -33,7 +34,6 @@ import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
@@ -307,15 +307,12 @@ class RegionalBucketReconcilerIT {
     }
 
     private static void awaitWaitingTransaction() {
-        Instant limit = Instant.now().plusSeconds(60);
-        while (GLOBAL_JDBC
-                        .sql("select count(*) from pg_locks where not granted")
-                        .query(Integer.class)
-                        .single()
-                == 0) {
-            assertThat(Instant.now()).as("the comparison waits for the bucket").isBefore(limit);
-            LockSupport.parkNanos(1_000_000);
-        }
+        await("the comparison waits for the bucket")
+                .until(() -> GLOBAL_JDBC
+                                .sql("select count(*) from pg_locks where not granted")
+                                .query(Integer.class)
+                                .single()
+                        > 0);
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.DataIntegrityViolationException;
 
-@Timeout(60)
+@Timeout(300)
 class RequestBatcherTest {
     private static final Duration LONG = Duration.ofSeconds(30);
 

@@ -2,8 +2,8 @@ package dev.anvil.metadata.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
-import dev.anvil.metadata.rpc.Eventually;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,7 +29,7 @@ class WriteGuardedDataSourceIT {
             assertThatThrownBy(() -> changeEpoch(jdbc)).rootCause().hasMessageContaining("read-only transaction");
 
             permitted.set(true);
-            Eventually.holds("connections permit writes", () -> !isReadOnly(jdbc));
+            await("connections permit writes").until(() -> !isReadOnly(jdbc));
             assertThat(changeEpoch(jdbc)).isEqualTo(1);
         }
     }

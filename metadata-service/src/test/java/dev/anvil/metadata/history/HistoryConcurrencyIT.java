@@ -1,11 +1,11 @@
 package dev.anvil.metadata.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
-import dev.anvil.metadata.rpc.Eventually;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -239,9 +239,8 @@ class HistoryConcurrencyIT {
         CompletableFuture<Void> step = catalogue.database.transaction(_ -> {
             catalogue.database.call("select lock_bucket(?)", bucket.value());
             CompletableFuture<Void> running = inBackground(() -> history.changes.advance(change, 10, TIMEOUT));
-            Eventually.holds(
-                    "the step ends or waits",
-                    () -> running.isDone() || !blocked().isEmpty());
+            await("the step ends or waits")
+                    .until(() -> running.isDone() || !blocked().isEmpty());
             assertThat(blocked()).isEmpty();
             return running;
         });
@@ -277,7 +276,7 @@ class HistoryConcurrencyIT {
             catalogue.database.call(
                     "select from object_version where bucket_id = ? and key = ? and latest for update", change, key);
             CompletableFuture<Void> running = inBackground(() -> history.changes.advance(change, 1_000, TIMEOUT));
-            Eventually.holds("the step waits for the row", () -> !blocked().isEmpty());
+            await("the step waits for the row").until(() -> !blocked().isEmpty());
             assertThat(jdbc.sql("select pg_terminate_backend(?, ?)")
                             .params(blocked().getFirst(), TIMEOUT.toMillis())
                             .query(Boolean.class)

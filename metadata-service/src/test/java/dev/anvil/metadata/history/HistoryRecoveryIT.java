@@ -1,6 +1,7 @@
 package dev.anvil.metadata.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
@@ -8,7 +9,6 @@ import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.database.KillablePostgres;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.ServedDatabase;
-import dev.anvil.metadata.rpc.Eventually;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.PointInTime;
 import dev.anvil.testkit.Level;
@@ -84,20 +84,20 @@ class HistoryRecoveryIT {
             try {
                 changes.forEach(change -> change.beginToRead(threads));
                 changes.forEach(change -> change.stopWithinAPage(threads, failed));
-                Eventually.holds(
-                        "both steps wait",
-                        () -> history.count("select count(*) from pg_stat_activity where wait_event = 'transactionid'")
+                await("both steps wait")
+                        .until(() -> history.count(
+                                        "select count(*) from pg_stat_activity where wait_event = 'transactionid'")
                                 == changes.size());
 
                 failure.happen();
                 failed.complete(true);
 
                 changes.forEach(ObservedChange::awaitRead);
-                Eventually.holds("the pool has no broken connection", () -> holdsInvariants(history));
+                await("the pool has no broken connection").until(() -> holdsInvariants(history));
                 for (ObservedChange change : changes) {
                     assertThat(change.state().state()).isEqualTo(RestoreOrMergeJob.State.APPLYING);
                 }
-                Eventually.holds("the background has ended both changes", () -> !history.changes.continueRunning());
+                await("the background has ended both changes").until(() -> !history.changes.continueRunning());
                 changes.forEach(ObservedChange::awaitRead);
             } finally {
                 failed.complete(true);
@@ -204,12 +204,12 @@ class HistoryRecoveryIT {
         /** Waits for a listing that begins after this call. */
         void awaitRead() {
             int goal = reads.get() + 2;
-            Eventually.holds("the bucket is listed", () -> reads.get() >= goal || reader.isDone());
+            await("the bucket is listed").until(() -> reads.get() >= goal || reader.isDone());
         }
 
         /** Applies some pages, and begins one that waits for the lock of a row in its middle. */
         void stopWithinAPage(ExecutorService threads, CompletableFuture<Boolean> failed) {
-            Eventually.holds("the next page has the blocked key", () -> {
+            await("the next page has the blocked key").until(() -> {
                 history.changes.advance(id, KEYS_PER_STEP, LONG_STEP);
                 return state().published() != null
                         && history.count("select count(*) from object_version where bucket_id = '" + id + "'")
@@ -225,8 +225,8 @@ class HistoryRecoveryIT {
                 return failed.join();
             }));
             assertThat(locked.join()).as("the row is still staged").isTrue();
-            interruptedStep = threads.submit(() -> Eventually.holds(
-                    "a step has ended", () -> history.changes.advance(id, KEYS_PER_STEP, Duration.ofMinutes(1))));
+            interruptedStep = threads.submit(() -> await("a step has ended")
+                    .until(() -> history.changes.advance(id, KEYS_PER_STEP, Duration.ofMinutes(1))));
         }
 
         void requireComplete() throws Exception {

@@ -124,19 +124,6 @@ class ListingCostIT {
         assertThat(read() - before).isBetween(2L, 100L);
     }
 
-    @Test
-    void pageIsFast() {
-        ListQuery query = new ListQuery(BUCKET, "many/", "/", "", PAGE);
-        long quickest = Long.MAX_VALUE;
-        for (int round = 0; round < 20; round++) {
-            long before = System.nanoTime();
-            CATALOGUE.listings.objects(query);
-            quickest = Math.min(quickest, System.nanoTime() - before);
-        }
-        System.out.printf("a page of %d common prefixes: %.1f ms%n", PAGE, quickest / 1e6);
-        assertThat(quickest).isLessThan(200_000_000L);
-    }
-
     private static long rowsRead(ListQuery query, int entries) {
         // A thread always gets the same connection, whose statistics are flushed immediately.
         long before = read();

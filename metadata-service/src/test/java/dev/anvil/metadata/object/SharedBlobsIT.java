@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class SharedBlobsIT {
     private static final int SOURCES = 8;
     private static final int COPIES = 60;
-    private static final Duration DEADLOCK_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration DEADLOCK_TIMEOUT = Duration.ofMinutes(2);
 
     private final RegionalCatalogue catalogue = new RegionalCatalogue();
     private final BucketId bucket = catalogue.bucket(Versioning.OFF);

@@ -2,6 +2,7 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.metadata.rpc.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Duration;
 import dev.anvil.api.v1.Branch;
@@ -129,9 +130,8 @@ class BucketHistoryIT {
                 .setExpiresAfter(Duration.newBuilder().setSeconds(1))
                 .build());
 
-        Eventually.holds(
-                "the name of the branch is free",
-                () -> service.database(Schema.GLOBAL)
+        await("the name of the branch is free")
+                .until(() -> service.database(Schema.GLOBAL)
                         .sql("select not exists (select from bucket where name = ?)")
                         .param(branch)
                         .query(Boolean.class)

@@ -1,6 +1,7 @@
 package dev.anvil.metadata.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.metadata.v1.LeaseTasksRequest;
@@ -41,8 +42,8 @@ class DatabaseOutageClassifierIT {
     void restoreConnections() {
         toGlobal.restore();
         toRegional.restore();
-        Eventually.holds("the service recovers by itself", () -> status("/actuator/health/readiness") == 200);
-        Eventually.holds("the catalogue answers again", this::answers);
+        await("the service recovers by itself").until(() -> status("/actuator/health/readiness") == 200);
+        await("the catalogue answers again").until(this::answers);
     }
 
     @AfterAll
@@ -78,7 +79,7 @@ class DatabaseOutageClassifierIT {
     @Test
     void serviceWithoutRegionalDatabaseIsAliveButNotReady() {
         toRegional.interrupt();
-        Eventually.holds("not ready", () -> status("/actuator/health/readiness") == 503);
+        await("not ready").until(() -> status("/actuator/health/readiness") == 503);
         assertThat(status("/actuator/health/liveness")).isEqualTo(200);
         assertThat(body("/actuator/health/readiness")).contains("\"regional\":\"not reachable\"");
     }
@@ -86,9 +87,8 @@ class DatabaseOutageClassifierIT {
     @Test
     void serviceWithoutGlobalDatabaseStaysReady() {
         toGlobal.interrupt();
-        Eventually.holds(
-                "the outage is reported",
-                () -> body("/actuator/health/readiness").contains("\"global\":\"not reachable\""));
+        await("the outage is reported")
+                .until(() -> body("/actuator/health/readiness").contains("\"global\":\"not reachable\""));
         assertThat(status("/actuator/health/readiness")).isEqualTo(200);
     }
 

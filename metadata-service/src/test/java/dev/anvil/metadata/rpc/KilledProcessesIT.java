@@ -1,6 +1,7 @@
 package dev.anvil.metadata.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.database.KillablePostgres;
@@ -39,7 +40,7 @@ class KilledProcessesIT {
                 ServiceProcess service = new ServiceProcess(
                         postgres.create("global"), postgres.create("regional"), folder.resolve("service.log"));
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Eventually.holds("the service answers", () -> answers(service));
+            await("the service answers").until(() -> answers(service));
             HistoryRun run = new HistoryRun(new RpcKeys(service.channel()), seed, STEPS);
             Future<List<Integer>> kills = threads.submit(() -> kill(run, postgres, service));
             try {
@@ -101,13 +102,11 @@ class KilledProcessesIT {
     private static void everyDeadBlobIsReclaimedOnce(KillablePostgres postgres) {
         String dead = "select blob_id::text from blob where state = 2";
         String waiting = "select subject from outbox where type = 1";
-        Eventually.holds(
-                "the history has expired",
-                () -> strings(postgres, "regional", "select key from object_history")
+        await("the history has expired")
+                .until(() -> strings(postgres, "regional", "select key from object_history")
                         .isEmpty());
-        Eventually.holds(
-                "all is handed over",
-                () -> strings(postgres, "regional", waiting).isEmpty());
+        await("all is handed over")
+                .until(() -> strings(postgres, "regional", waiting).isEmpty());
         List<String> tasks = strings(postgres, "global", "select subject from task where type = 1");
         assertThat(tasks).isNotEmpty().doesNotHaveDuplicates();
         assertThat(tasks).containsExactlyInAnyOrderElementsOf(strings(postgres, "regional", dead));

@@ -1,6 +1,7 @@
 package dev.anvil.metadata.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.anvil.metadata.database.Schema;
@@ -93,9 +94,8 @@ class NearlyFullDatabaseIT {
                         where datname = current_database() and application_name = 'anvil-metadata-pulse'
                         """).query(Boolean.class).list();
         var health = CatalogueHealthGrpc.newBlockingStub(service.channel());
-        Eventually.holds(
-                "the service knows that the disk is full: " + full,
-                () -> health.checkDatabases(CheckDatabasesRequest.getDefaultInstance())
+        await("the service knows that the disk is full: " + full)
+                .until(() -> health.checkDatabases(CheckDatabasesRequest.getDefaultInstance())
                                 .getFull()
                         == full.equals("on"));
     }

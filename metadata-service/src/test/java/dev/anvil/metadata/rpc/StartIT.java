@@ -3,8 +3,10 @@ package dev.anvil.metadata.rpc;
 import static dev.anvil.metadata.rpc.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.metadata.v1.ListRegionsRequest;
 import dev.anvil.metadata.v1.LookUpObjectRequest;
@@ -22,8 +24,8 @@ import org.junit.jupiter.api.Test;
 /** Failures that prevent the start, and their messages. */
 @RunsIn(Level.CI)
 class StartIT {
-    private final TestPostgres global = TestPostgres.empty();
-    private final TestPostgres regional = TestPostgres.empty();
+    private final TestPostgres global = TestPostgres.migrated(Schema.GLOBAL);
+    private final TestPostgres regional = TestPostgres.migrated(Schema.REGIONAL);
 
     @Test
     void refusesToStartWithAnotherKey() {
@@ -66,7 +68,7 @@ class StartIT {
             late.interrupt();
             CompletableFuture<RunningService> start =
                     CompletableFuture.supplyAsync(() -> RunningService.start(late.url(), regional.url(), Map.of()));
-            Eventually.holds("the start goes on trying", () -> late.refused() > 3);
+            await("the start goes on trying").until(() -> late.refused() > 3);
             assertThat(start).isNotDone();
             late.restore();
             start.get(1, TimeUnit.MINUTES).close();

@@ -3,6 +3,7 @@ package dev.anvil.metadata.rpc;
 import static dev.anvil.metadata.rpc.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.v1.CompleteTasksRequest;
@@ -106,9 +107,9 @@ class TaskQueueIT {
         enqueue("long work", Duration.ZERO);
         Task task = lease(1, 1).getFirst();
         assertThat(extend(task)).isTrue();
-        Eventually.holds(
-                "the first term is over",
-                () -> global.sql("select now() > created + interval '1500 milliseconds' from task where task_id = ?")
+        await("the first term is over")
+                .until(() -> global.sql(
+                                "select now() > created + interval '1500 milliseconds' from task where task_id = ?")
                         .param(task.getTaskId())
                         .query(Boolean.class)
                         .single());
@@ -145,7 +146,7 @@ class TaskQueueIT {
         for (int attempt = 1; attempt <= 3; attempt++) {
             awaitLease(1);
         }
-        Eventually.holds("the task is buried", () -> {
+        await("the task is buried").until(() -> {
             assertThat(lease(1, 1)).isEmpty();
             return !tasks(TaskState.TASK_STATE_DEAD_LETTER).isEmpty();
         });
@@ -223,10 +224,9 @@ class TaskQueueIT {
                         "insert into outbox (type, subject, due) select 2, ? || '/' || n, now() from generate_series(1, ?) n")
                 .params(mark, rows)
                 .update();
-        Eventually.holds("all rows are relayed", () -> countLike(mark) == rows);
-        Eventually.holds(
-                "the outbox is empty",
-                () -> regional.sql("select count(*) from outbox")
+        await("all rows are relayed").until(() -> countLike(mark) == rows);
+        await("the outbox is empty")
+                .until(() -> regional.sql("select count(*) from outbox")
                                 .query(Integer.class)
                                 .single()
                         == 0);
@@ -240,9 +240,8 @@ class TaskQueueIT {
                                 .single(),
                         mark + "/1")
                 .update();
-        Eventually.holds(
-                "the outbox is empty again",
-                () -> regional.sql("select count(*) from outbox")
+        await("the outbox is empty again")
+                .until(() -> regional.sql("select count(*) from outbox")
                                 .query(Integer.class)
                                 .single()
                         == 0);

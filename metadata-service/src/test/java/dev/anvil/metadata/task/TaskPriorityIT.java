@@ -13,9 +13,9 @@ import dev.anvil.testkit.Seed;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,6 +29,7 @@ class TaskPriorityIT {
     private static final short OF_A_NEWER_SERVICE = 99;
     private static final LeaseTerm TERM = new LeaseTerm(Duration.ofMinutes(5));
     private static final WorkerId WORKER = new WorkerId("worker");
+    private static final AtomicLong OUTBOX_IDS = new AtomicLong();
 
     private static HikariDataSource pool;
     private static JdbcClient jdbc;
@@ -39,7 +40,8 @@ class TaskPriorityIT {
     static void open() {
         HikariConfig config = new HikariConfig();
         config.setDataSource(TestPostgres.migrated(Schema.GLOBAL).dataSource());
-        config.setMaximumPoolSize(4);
+        // One connection, because it reports the rows that it has read.
+        config.setMaximumPoolSize(1);
         pool = new HikariDataSource(config);
         jdbc = JdbcClient.create(pool);
         rows = new TaskRows(jdbc);
@@ -85,25 +87,28 @@ class TaskPriorityIT {
                         insert into task (type, priority, region, subject, due, created)
                         select 4, 2, ?, i::text, now() - interval '1 hour', now() from generate_series(1, ?) as i""").params(region.value(), WAITING).update();
         int rounds = 20;
-        long[] nanos = new long[rounds];
+        long before = rowsRead();
         for (int round = 0; round < rounds; round++) {
             insert(region, TaskType.REPAIR_BLOB.number());
-            long began = System.nanoTime();
+
             Task first = lease(region, 1).getFirst();
             if (first.type() != TaskType.REPAIR_BLOB) {
                 // Now and then a task of the lowest priority is leased first. The next one is urgent again.
                 first = lease(region, 1).getFirst();
             }
-            nanos[round] = System.nanoTime() - began;
+
             assertThat(first.type()).isEqualTo(TaskType.REPAIR_BLOB);
             assertThat(queue.complete(List.of(new LeaseId(first.id(), first.fence()))))
                     .hasSize(1);
         }
-        Arrays.sort(nanos);
-        System.out.printf(
-                "an urgent task while %,d others are due: leased within %.1f ms (median), %.1f ms (worst of %d)%n",
-                WAITING, nanos[rounds / 2] / 1e6, nanos[rounds - 1] / 1e6, rounds);
-        assertThat(Duration.ofNanos(nanos[rounds / 2])).isLessThan(Duration.ofMillis(200));
+        assertThat(rowsRead() - before).as("rows read in all rounds").isBetween((long) rounds, 100L * rounds);
+    }
+
+    private static long rowsRead() {
+        jdbc.sql("select pg_stat_force_next_flush()").query((_, _) -> 0).single();
+        return jdbc.sql("select seq_tup_read + idx_tup_fetch from pg_stat_user_tables where relname = 'task'")
+                .query(Long.class)
+                .single();
     }
 
     @Test
@@ -149,7 +154,7 @@ class TaskPriorityIT {
     /** Adds the tasks in this order, the oldest first. */
     private static void insert(RegionName region, short... types) {
         for (int i = 0; i < types.length; i++) {
-            long id = System.nanoTime();
+            long id = OUTBOX_IDS.incrementAndGet();
             Timestamp due = Timestamp.from(Instant.now().minusSeconds(60L + types.length - i));
             rows.insert(region, List.of(new OutboxEntry(id, types[i], "subject " + id, due)));
         }

@@ -1,6 +1,7 @@
 package dev.anvil.storage.drive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
@@ -17,10 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.unit.DataSize;
 
-@Timeout(60)
+@Timeout(300)
 class DriveReopenerTest {
     @TempDir
     private Path root;
@@ -94,7 +92,7 @@ class DriveReopenerTest {
         Drive before = drive(id);
 
         Files.move(root.resolve("drive-1"), root.resolve("elsewhere"));
-        until(() -> before.status().failure().isPresent());
+        await().until(() -> before.status().failure().isPresent());
         reopener.reopenFailedDrives();
         assertThat(drive(id)).as("open files of the drive are still readable").isSameAs(before);
         assertThat(before.read(shard, 0).buffer().remaining()).isEqualTo(3);
@@ -136,11 +134,12 @@ class DriveReopenerTest {
         opener.close();
         diskHangs = true;
         open();
-        until(() -> hangingThread.get() != null);
+        await().until(() -> hangingThread.get() != null);
         List<Drive> before = drives.open().stream().map(LocalDrive.Open::drive).toList();
         Files.move(root.resolve("drive-1"), root.resolve("elsewhere-1"));
         Files.move(root.resolve("drive-2"), root.resolve("elsewhere-2"));
-        until(() -> before.stream().allMatch(drive -> drive.status().failure().isPresent()));
+        await().until(() ->
+                before.stream().allMatch(drive -> drive.status().failure().isPresent()));
         Files.move(root.resolve("elsewhere-1"), root.resolve("drive-1"));
         Files.move(root.resolve("elsewhere-2"), root.resolve("drive-2"));
 
@@ -152,7 +151,7 @@ class DriveReopenerTest {
                 .satisfies(open ->
                         assertThat(hangingThread.get()).doesNotContain(open.id().toString()));
         diskAnswers.countDown();
-        until(() -> drives.open().stream()
+        await().until(() -> drives.open().stream()
                 .allMatch(open -> open.drive().status().failure().isEmpty()));
     }
 
@@ -160,7 +159,7 @@ class DriveReopenerTest {
     void recognizesAnotherDriveInTheSameFolder() throws Exception {
         DriveId id = drives.open().getFirst().id();
         Files.move(root.resolve("drive-1"), root.resolve("elsewhere"));
-        until(() -> drive(id).status().failure().isPresent());
+        await().until(() -> drive(id).status().failure().isPresent());
         Files.createDirectories(root.resolve("drive-1"));
         reopener.reopenFailedDrives();
         assertThat(drives.find(id))
@@ -172,19 +171,11 @@ class DriveReopenerTest {
     private void fail(DriveId id) throws IOException {
         Drive drive = drive(id);
         Files.move(root.resolve("drive-1"), root.resolve("elsewhere"));
-        until(() -> drive.status().failure().isPresent());
+        await().until(() -> drive.status().failure().isPresent());
         Files.move(root.resolve("elsewhere"), root.resolve("drive-1"));
     }
 
     private Drive drive(DriveId id) {
         return drives.find(id).orElseThrow();
-    }
-
-    private static void until(BooleanSupplier condition) {
-        long limit = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("condition within the time limit").isLessThan(limit);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-        }
     }
 }

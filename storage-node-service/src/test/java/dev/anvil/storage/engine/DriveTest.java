@@ -2,6 +2,7 @@ package dev.anvil.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.DriveId;
@@ -34,7 +35,6 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -465,11 +465,9 @@ class DriveTest {
 
     /** Returns the reason, which a thread of the drive reports. */
     private static String awaitFailure(Drive running) {
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (running.status().failure().isEmpty() && System.nanoTime() < end) {
-            LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-        }
-        return running.status().failure().orElseThrow(() -> new AssertionError("the drive has not failed"));
+        return await("the drive fails")
+                .until(() -> running.status().failure(), Optional::isPresent)
+                .orElseThrow();
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.anvil.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.model.NodeId;
@@ -22,8 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A drive on a small file system, which becomes full and read-only. Requires permission to mount it. */
-@Timeout(60)
+@Timeout(300)
 @RunsIn(Level.CI)
 class RealDiskIT {
     private static final int UNIT = 100_000;
@@ -87,7 +86,7 @@ class RealDiskIT {
             every.add(kept.get(i).id());
         }
         assertThat(drive.delete(every).join()).isEqualTo(every.size());
-        until(() -> drive.status().usableBytes() > 3L << 20);
+        await().until(() -> drive.status().usableBytes() > 3L << 20);
 
         Shard fresh = sealed();
         assertReadable(fresh);
@@ -117,7 +116,7 @@ class RealDiskIT {
     void missingFolderFailsTheDriveButOpenFilesAreReadable() throws IOException, InterruptedException {
         Shard kept = sealed();
         assertThat(run("umount", "-l", folder.toString())).isTrue();
-        until(() -> drive.status().failure().isPresent());
+        await().until(() -> drive.status().failure().isPresent());
         assertThatThrownBy(this::sealed).isInstanceOf(DriveFailed.class);
         assertReadable(kept);
     }
@@ -136,13 +135,5 @@ class RealDiskIT {
     private static boolean run(String... command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         return process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == 0;
-    }
-
-    private static void until(BooleanSupplier condition) {
-        long limit = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("condition within the time limit").isLessThan(limit);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-        }
     }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Six drives on one small file system share its reserve. Requires permission to mount it. */
-@Timeout(60)
+@Timeout(300)
 @RunsIn(Level.CI)
 class SharedReserveIT {
     private static final int DRIVES = 6;

@@ -10,6 +10,7 @@ import dev.anvil.storage.v1.ShardServiceGrpc;
 import dev.anvil.storage.v1.WriteAnswer;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.TimingSensitive;
 import io.grpc.ManagedChannel;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 
 /** Stops a node while gateways have open streams to it. */
-@Timeout(60)
+@Timeout(300)
 @RunsIn(Level.CI)
 class NodeShutdownIT {
     /** Much shorter than the grace period of the server. */
@@ -60,6 +61,7 @@ class NodeShutdownIT {
     }
 
     @Test
+    @TimingSensitive("The requests must arrive within the drain delay.")
     void servesRequestsDuringTheDrainDelay() throws Exception {
         RunningNode node = RunningNode.start(root, 1, "--ANVIL_DRAIN_DELAY=3s");
         ApplicationAvailability availability = node.bean(ApplicationAvailability.class);

@@ -2,11 +2,11 @@ package dev.anvil.cluster;
 
 import dev.anvil.testkit.Tool;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * A network on this machine in which every node has its own namespace and address. It can be partitioned with blackhole
@@ -16,9 +16,11 @@ final class Namespaces implements AutoCloseable {
     private static final Path ROOT = Path.of("/");
     private static final int FIRST_NODE = 11;
 
-    private final String name =
-            "av" + Integer.toString(ThreadLocalRandom.current().nextInt(1 << 20), 36);
-    private final String subnet = "10.213." + ThreadLocalRandom.current().nextInt(1, 250) + ".";
+    /** Names and subnets must differ between runs with the same seed. */
+    private static final SecureRandom UNIQUE = new SecureRandom();
+
+    private final String name = "av" + Integer.toString(UNIQUE.nextInt(1 << 20), 36);
+    private final String subnet = "10.213." + UNIQUE.nextInt(1, 250) + ".";
     private final int count;
     private final List<List<String>> undo = new ArrayList<>();
     private final List<List<String>> cuts = new ArrayList<>();
@@ -32,7 +34,7 @@ final class Namespaces implements AutoCloseable {
         if (!Tool.isInstalled("ip")) {
             return Optional.of("the command ip is not installed");
         }
-        String probe = "avprobe" + ThreadLocalRandom.current().nextInt(1 << 20);
+        String probe = "avprobe" + UNIQUE.nextInt(1 << 20);
         Tool.Outcome outcome = new Tool(ROOT, Map.of()).run("ip", "netns", "add", probe);
         if (outcome.status() != 0) {
             return Optional.of("network namespaces need root and a kernel that has them: "

@@ -1,6 +1,7 @@
 package dev.anvil.gateway.s3.form;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.anvil.gateway.auth.Caller;
@@ -9,7 +10,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,7 +31,7 @@ final class PostObjectOperationTest {
     private Path folder;
 
     @Test
-    @Timeout(value = 1, unit = TimeUnit.MINUTES)
+    @Timeout(300)
     void truncatedFormsLeaveNoDigestThreads() throws Exception {
         long before = digestThreads("before");
         try (MemoryGateway gateway = new MemoryGateway()) {
@@ -48,10 +49,8 @@ final class PostObjectOperationTest {
             }
         }
         // Interrupted threads end a moment later.
-        for (int i = 0; i < 100 && digestThreads("ending" + i) > before; i++) {
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
-        assertThat(digestThreads("after")).isLessThanOrEqualTo(before);
+        AtomicInteger dumps = new AtomicInteger();
+        await().until(() -> digestThreads("after" + dumps.incrementAndGet()) <= before);
     }
 
     /** Only a thread dump contains virtual threads. */

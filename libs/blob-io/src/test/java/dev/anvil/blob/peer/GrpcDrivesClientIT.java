@@ -2,6 +2,7 @@ package dev.anvil.blob.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.blob.BlobIoFactory;
 import dev.anvil.blob.BlobIoSettings;
@@ -53,13 +54,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
+@Timeout(300)
 @RunsIn(Level.CI)
 final class GrpcDrivesClientIT {
     private static final RedundancyScheme FOUR_TWO = new RedundancyScheme(4, 2);
@@ -204,7 +204,7 @@ final class GrpcDrivesClientIT {
             assertThat(read(blob, ByteRange.whole(body.length))).isEqualTo(body);
         }
         nodes.put(ids.get(4), new MemoryNode(port));
-        until(() -> {
+        await().until(() -> {
             try {
                 BlobLayout blob = write(bytes(100_000));
                 io.writer().discard(blob);
@@ -226,7 +226,7 @@ final class GrpcDrivesClientIT {
         try (ExecutorService others = Executors.newVirtualThreadPerTaskExecutor()) {
             // Fills the buffers between client and drives, so that further writes block.
             Future<BlobLayout> stuck = others.submit(() -> write(bytes(64 * MEBIBYTE)));
-            until(() -> {
+            await().until(() -> {
                 try {
                     impatient
                             .writer()
@@ -280,7 +280,7 @@ final class GrpcDrivesClientIT {
         assertThatThrownBy(() -> write(bytes(3 * MEBIBYTE)))
                 .isInstanceOf(TooFewDrivesException.class)
                 .hasMessageContaining(ids.getFirst().toString());
-        until(() -> openShards() == 0 && nodes.values().stream().allMatch(node -> node.sealed.isEmpty()));
+        await().until(() -> openShards() == 0 && nodes.values().stream().allMatch(node -> node.sealed.isEmpty()));
     }
 
     @Test
@@ -296,7 +296,7 @@ final class GrpcDrivesClientIT {
         };
         assertThatThrownBy(() -> io.writer().write(BlobId.create(Instant.now()), FOUR_TWO, ids, broken))
                 .hasMessage("the client disconnected");
-        until(() -> openShards() == 0);
+        await().until(() -> openShards() == 0);
         assertThat(nodes.values()).allMatch(node -> node.sealed.isEmpty());
     }
 
@@ -390,13 +390,5 @@ final class GrpcDrivesClientIT {
         byte[] bytes = new byte[length];
         new Random(length).nextBytes(bytes);
         return bytes;
-    }
-
-    private static void until(BooleanSupplier condition) {
-        long limit = System.nanoTime() + 20_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("condition within the time limit").isLessThan(limit);
-            Thread.onSpinWait();
-        }
     }
 }

@@ -1,7 +1,8 @@
 package dev.anvil.libp2p.discovery;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.anvil.libp2p.TestHosts;
-import dev.anvil.libp2p.Waiting;
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.testkit.Level;
@@ -24,9 +25,8 @@ final class MdnsDiscoveryIT {
             Queue<Multiaddr> foundByOther = new ConcurrentLinkedQueue<>();
             try (MdnsDiscovery _ = MdnsDiscovery.start(one, foundByOne::add, loopback);
                     MdnsDiscovery _ = MdnsDiscovery.start(other, foundByOther::add, loopback)) {
-                Waiting.until(
-                        "found",
-                        () -> foundByOne.contains(TestHosts.address(other))
+                await("found")
+                        .until(() -> foundByOne.contains(TestHosts.address(other))
                                 && foundByOther.contains(TestHosts.address(one)));
             }
         }

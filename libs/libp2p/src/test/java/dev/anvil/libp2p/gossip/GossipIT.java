@@ -1,9 +1,9 @@
 package dev.anvil.libp2p.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.libp2p.TestHosts;
-import dev.anvil.libp2p.Waiting;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.ping.Ping;
 import dev.anvil.libp2p.transport.Connection;
@@ -69,8 +69,8 @@ final class GossipIT {
         hosts.close();
     }
 
-    private static void await(Node one, Node other) {
-        Waiting.until("the peers are in each other's mesh", () -> one.meshed(other) && other.meshed(one));
+    private static void awaitMesh(Node one, Node other) {
+        await("the peers are in each other's mesh").until(() -> one.meshed(other) && other.meshed(one));
     }
 
     @Test
@@ -78,12 +78,12 @@ final class GossipIT {
         Node one = node();
         Node other = node();
         one.dial(other);
-        await(one, other);
+        awaitMesh(one, other);
         byte[] large = new byte[700 * 1024];
         new Random(1).nextBytes(large);
         one.gossip.publish(TOPIC, large);
         other.gossip.publish(TOPIC, "small".getBytes(StandardCharsets.UTF_8));
-        Waiting.until("both peers received the message", () -> one.received.size() == 1 && other.received.size() == 1);
+        await("both peers received the message").until(() -> one.received.size() == 1 && other.received.size() == 1);
         assertThat(other.received.element().data()).isEqualTo(large);
         assertThat(other.received.element().from()).isEqualTo(one.host.peerId());
         assertThat(new String(one.received.element().data(), StandardCharsets.UTF_8))
@@ -97,10 +97,10 @@ final class GossipIT {
         Node last = node();
         one.dial(middle);
         middle.dial(last);
-        await(one, middle);
-        await(middle, last);
+        awaitMesh(one, middle);
+        awaitMesh(middle, last);
         one.gossip.publish(TOPIC, new byte[10]);
-        Waiting.until("the last peer received the message", () -> last.received.size() == 1);
+        await("the last peer received the message").until(() -> last.received.size() == 1);
         assertThat(last.received.element().from()).isEqualTo(one.host.peerId());
         assertThat(last.received.element().via()).isEqualTo(middle.host.peerId());
     }
@@ -110,13 +110,13 @@ final class GossipIT {
         Node one = node();
         Node other = node();
         one.dial(other);
-        await(one, other);
+        awaitMesh(one, other);
         // Runs several rounds, because failures depend on the order of concurrent messages.
         for (int round = 0; round < 10; round++) {
             one.host.disconnect(other.host.peerId(), "test");
-            Waiting.until("the peers left each other's mesh", () -> !one.meshed(other) && !other.meshed(one));
+            await("the peers left each other's mesh").until(() -> !one.meshed(other) && !other.meshed(one));
             one.dial(other);
-            await(one, other);
+            awaitMesh(one, other);
         }
     }
 
@@ -125,7 +125,7 @@ final class GossipIT {
         Node inside = new Node(GossipSettings.DEFAULT.byAdmissionOnly());
         Node outside = node();
         outside.dial(inside);
-        Waiting.until("connected", () -> !inside.host.peers().isEmpty());
+        await("connected").until(() -> !inside.host.peers().isEmpty());
         outside.gossip.publish(TOPIC, new byte[1]);
         inside.gossip.publish(TOPIC, new byte[1]);
         Connection connection = outside.host.connectionTo(inside.host.peerId()).orElseThrow();
@@ -133,13 +133,12 @@ final class GossipIT {
         assertThat(inside.received).isEmpty();
         assertThat(outside.received).isEmpty();
         inside.gossip.admit(outside.host.peerId());
-        await(inside, outside);
+        awaitMesh(inside, outside);
         outside.gossip.publish(TOPIC, new byte[2]);
         inside.gossip.publish(TOPIC, new byte[2]);
-        Waiting.until(
-                "both peers received the message", () -> !inside.received.isEmpty() && !outside.received.isEmpty());
+        await("both peers received the message").until(() -> !inside.received.isEmpty() && !outside.received.isEmpty());
         inside.gossip.revoke(outside.host.peerId());
-        Waiting.until("the peer left the mesh", () -> !inside.meshed(outside));
+        await("the peer left the mesh").until(() -> !inside.meshed(outside));
         int before = inside.received.size();
         outside.gossip.publish(TOPIC, new byte[3]);
         Ping.send(connection, TIMEOUT).get(10, TimeUnit.SECONDS);
@@ -172,12 +171,12 @@ final class GossipIT {
                                 .toByteArray()))
                 .sync();
         good.dial(center);
-        await(center, good);
-        Waiting.until("the slow peer is in the mesh", () -> meshSize(center) == 2);
+        awaitMesh(center, good);
+        await("the slow peer is in the mesh").until(() -> meshSize(center) == 2);
         for (int i = 0; i < 40; i++) {
             int count = i;
             center.gossip.publish(TOPIC, new byte[500 * 1024]);
-            Waiting.until("the other peer received the messages", () -> good.received.size() > count);
+            await("the other peer received the messages").until(() -> good.received.size() > count);
         }
         assertThat(center.gossip.counts().of(GossipMetric.DROPPED_SLOW_PEER)).isPositive();
     }
@@ -217,8 +216,8 @@ final class GossipIT {
         assertThat(node.gossip.counts().of(GossipMetric.PEER_SHUT_OUT)).isPositive();
         Node good = node();
         good.dial(node);
-        await(good, node);
-        Waiting.until("no received bytes are buffered", () -> node.gossip.inboundBytes() == 0);
+        awaitMesh(good, node);
+        await("no received bytes are buffered").until(() -> node.gossip.inboundBytes() == 0);
     }
 
     @Test
@@ -226,15 +225,15 @@ final class GossipIT {
         Node node = node();
         Node good = node();
         good.dial(node);
-        await(good, node);
+        awaitMesh(good, node);
         Host attacker = hosts.start();
         QuicStreamChannel stream = rawStream(attacker, node);
         long max = 0;
         int heard = 0;
-        long end = System.nanoTime() + Duration.ofSeconds(6).toNanos();
         long sequence = 0;
         byte[] data = new byte[200 * 1024];
-        while (System.nanoTime() < end) {
+        // Ten times what may wait in the node.
+        while (sequence * data.length < 80L << 20) {
             PublishedMessage message = MessageSignatures.sign(attacker.key(), TOPIC, ++sequence, data);
             var written = stream.writeAndFlush(FrameEncoder.of(
                     stream.alloc(), Rpc.newBuilder().addPublish(message).build().toByteArray()));
@@ -246,9 +245,8 @@ final class GossipIT {
             max = Math.max(max, node.gossip.inboundBytes());
         }
         int expected = heard;
-        Waiting.until(
-                "the good one is heard",
-                () -> node.received.stream()
+        await("the good one is heard")
+                .until(() -> node.received.stream()
                                 .filter(message -> message.from().equals(good.host.peerId()))
                                 .count()
                         == expected);

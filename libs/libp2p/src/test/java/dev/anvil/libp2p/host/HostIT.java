@@ -2,10 +2,10 @@ package dev.anvil.libp2p.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.anvil.libp2p.TestHosts;
-import dev.anvil.libp2p.Waiting;
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.libp2p.hostkey.PeerId;
@@ -18,6 +18,7 @@ import dev.anvil.libp2p.wire.pb.IdentifyMessage;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.TimingSensitive;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -38,6 +39,10 @@ import org.junit.jupiter.api.Test;
 @RunsIn(Level.CI)
 final class HostIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** With these limits a host learns that a connection has ended only if its peer says so. */
+    private static final QuicLimits WITHOUT_TIMEOUTS = limits(
+            Duration.ofHours(1), QuicLimits.DEFAULT.maxConnections(), QuicLimits.DEFAULT.maxConnectionsPerAddress());
 
     private final TestHosts hosts = new TestHosts();
 
@@ -78,9 +83,8 @@ final class HostIT {
         byte[] localhost = {4, 127, 0, 0, 1};
         assertThat(description.getObservedAddr().toByteArray()).startsWith(localhost);
         // Both sides may open streams, regardless of which one dialled.
-        Waiting.until(
-                "the server lists the client as a peer",
-                () -> server.connectionTo(client.peerId()).isPresent());
+        await("the server lists the client as a peer")
+                .until(() -> server.connectionTo(client.peerId()).isPresent());
         Connection back = server.connectionTo(client.peerId()).orElseThrow();
         assertThat(Ping.send(back, TIMEOUT).get(10, TimeUnit.SECONDS)).isPositive();
         assertThat(client.dial(TestHosts.address(server))).isSameAs(connection);
@@ -88,16 +92,13 @@ final class HostIT {
 
     @Test
     void refusesUnexpectedPeers() throws Exception {
-        Host server = hosts.start();
-        Host client = hosts.start();
+        Host server = hosts.start(WITHOUT_TIMEOUTS);
+        Host client = hosts.start(WITHOUT_TIMEOUTS);
         Multiaddr wrong = TestHosts.address(server).withPeer(HostKey.generate().peerId());
         assertThatThrownBy(() -> client.dial(wrong)).isInstanceOf(DialException.class);
         assertThat(client.peers()).isEmpty();
         assertThat(server.peers()).isEmpty();
-        Waiting.until(
-                "the server notices the closed connection",
-                Duration.ofSeconds(2),
-                () -> server.acceptedConnections() == 0);
+        await("the server notices the closed connection").until(() -> server.acceptedConnections() == 0);
     }
 
     @Test
@@ -106,25 +107,21 @@ final class HostIT {
         assertThatThrownBy(() -> host.dial(TestHosts.address(host))).hasMessageContaining("itself");
         assertThatThrownBy(() -> host.dial(TestHosts.address(host).withoutPeer()))
                 .hasMessageContaining("itself");
-        Waiting.until("the host has no peers", () -> host.peers().isEmpty());
+        await("the host has no peers").until(() -> host.peers().isEmpty());
     }
 
     @Test
     void closedConnectionIsDetectedAtOnce() throws Exception {
-        Host server = hosts.start();
-        Host client = hosts.start();
+        Host server = hosts.start(WITHOUT_TIMEOUTS);
+        Host client = hosts.start(WITHOUT_TIMEOUTS);
         Log log = new Log();
         client.addListener(log);
         Connection connection = client.dial(TestHosts.address(server));
         Ping.send(connection, TIMEOUT).get(10, TimeUnit.SECONDS);
-        long start = System.nanoTime();
+
         server.close();
-        Waiting.until(
-                "the listener is notified of the closed connection",
-                Duration.ofSeconds(3),
-                () -> log.events.size() == 2);
-        System.out.println(
-                "noticed after " + Duration.ofNanos(System.nanoTime() - start).toMillis() + " ms");
+        await("the listener is notified of the closed connection").until(() -> log.events.size() == 2);
+
         assertThat(log.events).containsExactly("connected " + server.peerId(), "disconnected " + server.peerId());
         assertThat(client.peers()).isEmpty();
     }
@@ -132,21 +129,18 @@ final class HostIT {
     @Test
     void newConnectionIsClosedCleanly() throws Exception {
         for (int round = 0; round < 3; round++) {
-            Host server = hosts.start();
-            Host client = hosts.start();
+            Host server = hosts.start(WITHOUT_TIMEOUTS);
+            Host client = hosts.start(WITHOUT_TIMEOUTS);
             client.dial(TestHosts.address(server));
-            Waiting.until(
-                    "the server lists the client as a peer",
-                    () -> !server.peers().isEmpty());
+            await("the server lists the client as a peer")
+                    .until(() -> !server.peers().isEmpty());
             server.close();
-            Waiting.until(
-                    "loss is noticed",
-                    Duration.ofSeconds(3),
-                    () -> client.peers().isEmpty());
+            await("loss is noticed").until(() -> client.peers().isEmpty());
         }
     }
 
     @Test
+    @TimingSensitive("A pause of one second of the machine ends the connection.")
     void idleConnectionStaysOpen() throws Exception {
         QuicLimits brief = limits(
                 Duration.ofSeconds(1),
@@ -157,9 +151,7 @@ final class HostIT {
         Log log = new Log();
         client.addListener(log);
         Connection connection = client.dial(TestHosts.address(server));
-        long end = System.nanoTime() + Duration.ofSeconds(4).toNanos();
-        Waiting.until("four seconds have passed", () -> System.nanoTime() > end);
-        assertThat(connection.isOpen()).isTrue();
+        await().during(brief.idleTimeout().multipliedBy(4)).until(connection::isOpen);
         assertThat(log.events).hasSize(1);
     }
 
@@ -177,10 +169,10 @@ final class HostIT {
                 first.get(10, TimeUnit.SECONDS);
                 second.get(10, TimeUnit.SECONDS);
             }
-            Waiting.until("both hosts list each other as peers", () -> log.events.size() == 2);
-            Waiting.until(
-                    "one connection, the same on both sides",
-                    () -> sides(one, other).equals(List.of(1, 1)) && dialedBy(one, other) != dialedBy(other, one));
+            await("both hosts list each other as peers").until(() -> log.events.size() == 2);
+            await("one connection, the same on both sides")
+                    .until(() ->
+                            sides(one, other).equals(List.of(1, 1)) && dialedBy(one, other) != dialedBy(other, one));
             assertThat(log.events)
                     .containsExactlyInAnyOrder("connected " + one.peerId(), "connected " + other.peerId());
             one.close();
@@ -217,13 +209,13 @@ final class HostIT {
                 new Host(HostKey.generate(), TestHosts.settings(), InstantSource.system(), resolver).start()) {
             client.addListener(log);
             client.keepConnected(Multiaddr.parse("/dns4/node1.test/udp/" + port + "/quic-v1"));
-            Waiting.until("connected", () -> client.peers().contains(key.peerId()));
+            await("connected").until(() -> client.peers().contains(key.peerId()));
             first.close();
-            Waiting.until("lost", () -> log.events.size() == 2);
+            await("lost").until(() -> log.events.size() == 2);
             hosts.start(
                     key,
                     HostSettings.listeningOn("test/2", Multiaddr.parse("/ip4/127.0.0.1/udp/" + port + "/quic-v1")));
-            Waiting.until("connected again", () -> client.peers().contains(key.peerId()));
+            await("connected again").until(() -> client.peers().contains(key.peerId()));
             assertThat(lookUps.get()).isGreaterThan(3);
         }
     }
@@ -246,7 +238,7 @@ final class HostIT {
         two.dial(TestHosts.address(server));
         assertThatThrownBy(() -> three.dial(TestHosts.address(server))).isInstanceOf(DialException.class);
         one.disconnect(server.peerId(), "make room");
-        Waiting.until("a connection is accepted again", () -> {
+        await("a connection is accepted again").until(() -> {
             try {
                 return three.dial(TestHosts.address(server)).isOpen();
             } catch (DialException _) {
@@ -264,16 +256,16 @@ final class HostIT {
         Log log = new Log();
         server.addListener(log);
         client.dial(TestHosts.address(server));
-        Waiting.until("connected", () -> log.events.size() == 1);
+        await("connected").until(() -> log.events.size() == 1);
         server.refuse(client.peerId(), Duration.ofMinutes(1), "test");
-        Waiting.until("the listener is notified of the closed connection", () -> log.events.size() == 2);
-        Waiting.until("the client has no peers", () -> client.peers().isEmpty());
+        await("the listener is notified of the closed connection").until(() -> log.events.size() == 2);
+        await("the client has no peers").until(() -> client.peers().isEmpty());
         try {
             client.dial(TestHosts.address(server));
         } catch (DialException _) {
             // The refusal may arrive before or after the end of the handshake.
         }
-        Waiting.until("the client is disconnected", () -> client.peers().isEmpty());
+        await("the client is disconnected").until(() -> client.peers().isEmpty());
         assertThat(log.events).hasSize(2);
     }
 

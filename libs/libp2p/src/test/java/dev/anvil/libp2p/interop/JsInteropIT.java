@@ -2,10 +2,10 @@ package dev.anvil.libp2p.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.anvil.libp2p.TestHosts;
-import dev.anvil.libp2p.Waiting;
 import dev.anvil.libp2p.gossip.Gossip;
 import dev.anvil.libp2p.gossip.GossipMessage;
 import dev.anvil.libp2p.gossip.GossipSettings;
@@ -81,7 +81,7 @@ final class JsInteropIT {
     void acceptsConnectionsOfJsLibp2p() throws Exception {
         js.say("dial " + TestHosts.address(host));
         js.await("DIALED");
-        Waiting.until("connected", () -> host.peers().contains(jsPeer()));
+        await("connected").until(() -> host.peers().contains(jsPeer()));
         assertPingIdentifyAndGossipWork();
     }
 
@@ -99,14 +99,14 @@ final class JsInteropIT {
         assertThat(description.getListenAddrsList())
                 .contains(ByteString.copyFrom(js.address().withoutPeer().encode()));
 
-        Waiting.until("js-libp2p is in the mesh", this::meshed);
+        await("js-libp2p is in the mesh").until(this::meshed);
         js.say("publish hello");
-        Waiting.until("the message of js-libp2p arrives", () -> !received.isEmpty());
+        await("the message of js-libp2p arrives").until(() -> !received.isEmpty());
         GossipMessage hello = received.remove();
         assertThat(new String(hello.data(), StandardCharsets.UTF_8)).isEqualTo("hello");
         assertThat(hello.from()).isEqualTo(jsPeer());
         js.say("publish-zeros " + LARGE_BYTES);
-        Waiting.until("the large message of js-libp2p arrives", () -> !received.isEmpty());
+        await("the large message of js-libp2p arrives").until(() -> !received.isEmpty());
         assertThat(received.remove().data()).isEqualTo(new byte[LARGE_BYTES]);
 
         hears("hello".getBytes(StandardCharsets.UTF_8));

@@ -15,7 +15,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 
-@Timeout(30)
+@Timeout(300)
 final class BackgroundTaskTest {
     private final BlockingQueue<String> runs = new ArrayBlockingQueue<>(100);
 

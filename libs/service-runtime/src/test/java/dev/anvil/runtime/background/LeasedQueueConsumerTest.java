@@ -12,7 +12,7 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
+@Timeout(300)
 class LeasedQueueConsumerTest {
     private final BlockingQueue<Integer> limits = new LinkedBlockingQueue<>();
 

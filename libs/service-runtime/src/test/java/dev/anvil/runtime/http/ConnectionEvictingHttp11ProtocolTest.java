@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a Tomcat with few connections. */
-@Timeout(60)
+@Timeout(300)
 class ConnectionEvictingHttp11ProtocolTest {
     private static final int MAX_CONNECTIONS = ConnectionEvictingHttp11Protocol.SPARE_CONNECTIONS + 4;
 

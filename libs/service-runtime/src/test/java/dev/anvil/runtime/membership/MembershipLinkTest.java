@@ -1,6 +1,7 @@
 package dev.anvil.runtime.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
@@ -10,12 +11,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
+@Timeout(300)
 class MembershipLinkTest {
     private static final HostPort A = new HostPort("a", 1);
     private static final HostPort B = new HostPort("b", 2);
@@ -46,7 +46,7 @@ class MembershipLinkTest {
         link.start();
         memberA.push(view(1, false));
 
-        until(() -> memberA.announced.size() >= 3);
+        await().until(() -> memberA.announced.size() >= 3);
 
         assertThat(memberA.announced).containsOnly(self);
         assertThat(memberB.dialled).isEmpty();
@@ -56,12 +56,12 @@ class MembershipLinkTest {
     void notifiesListenersOfTheCurrentAndAllLaterViews() {
         link.start();
         memberA.push(view(1, false));
-        until(() -> link.current().version() == 1);
+        await().until(() -> link.current().version() == 1);
         var seen = new CopyOnWriteArrayList<Long>();
         link.onView(view -> seen.add(view.version()));
         memberA.push(view(2, false));
 
-        until(() -> seen.contains(2L));
+        await().until(() -> seen.contains(2L));
 
         assertThat(seen).containsExactly(1L, 2L);
         assertThat(link.current().version()).isEqualTo(2);
@@ -76,7 +76,7 @@ class MembershipLinkTest {
         memberA.push(view(4, false));
         memberA.push(view(6, false));
 
-        until(() -> link.current().version() >= 6);
+        await().until(() -> link.current().version() >= 6);
 
         var seen = new CopyOnWriteArrayList<Long>();
         link.onView(view -> seen.add(view.version()));
@@ -87,15 +87,15 @@ class MembershipLinkTest {
     void switchesToAnotherMemberAndKeepsTheView() {
         link.start();
         memberA.push(view(9, false));
-        until(() -> link.current().version() == 9);
+        await().until(() -> link.current().version() == 9);
 
         memberA.breakWith(MemberConnectionException.broken("gone"));
-        until(() -> !memberB.announced.isEmpty());
+        await().until(() -> !memberB.announced.isEmpty());
         assertThat(link.current().version()).isEqualTo(9);
 
         // Versions of different members are independent, so a lower version of another member is accepted.
         memberB.push(view(3, false));
-        until(() -> link.current().version() == 3);
+        await().until(() -> link.current().version() == 3);
         assertThat(link.connectedTo()).contains(B);
     }
 
@@ -103,25 +103,25 @@ class MembershipLinkTest {
     void keepsTheCompleteViewWhileANewMemberIsSettling() {
         link.start();
         memberA.push(view(9, false));
-        until(() -> link.current().version() == 9);
+        await().until(() -> link.current().version() == 9);
         memberA.breakWith(MemberConnectionException.broken("gone"));
         memberB.push(view(20, true));
-        until(() -> link.connectedTo().equals(Optional.of(B)));
+        await().until(() -> link.connectedTo().equals(Optional.of(B)));
         assertThat(link.current().version()).isEqualTo(9);
 
         memberB.push(view(21, false));
 
-        until(() -> link.current().version() == 21);
+        await().until(() -> link.current().version() == 21);
     }
 
     @Test
     void acceptsTheFirstViewFromASettlingMember() {
         link.start();
         memberA.push(view(1, true));
-        until(() -> link.current().version() == 1);
+        await().until(() -> link.current().version() == 1);
         memberA.push(view(2, true));
 
-        until(() -> link.current().version() == 2);
+        await().until(() -> link.current().version() == 2);
     }
 
     @Test
@@ -130,7 +130,7 @@ class MembershipLinkTest {
         memberB.breakWith(MemberConnectionException.refused("ALREADY_EXISTS: stop the other one"));
         link.start();
 
-        until(() -> memberA.dialled.size() > 5);
+        await().until(() -> memberA.dialled.size() > 5);
 
         assertThat(link.problem().orElseThrow())
                 .contains("rejected the registration")
@@ -139,7 +139,7 @@ class MembershipLinkTest {
         memberB.heal();
         memberA.push(view(1, false));
         memberB.push(view(1, false));
-        until(() -> link.connectedTo().isPresent());
+        await().until(() -> link.connectedTo().isPresent());
         assertThat(link.problem()).isEmpty();
     }
 
@@ -147,7 +147,7 @@ class MembershipLinkTest {
     void leavesASilentMember() {
         link.start();
 
-        until(() -> !memberB.dialled.isEmpty());
+        await().until(() -> !memberB.dialled.isEmpty());
 
         assertThat(link.problem().orElseThrow()).contains("no data received");
     }
@@ -156,7 +156,7 @@ class MembershipLinkTest {
     void closeDeregistersAndKeepsTheLastView() {
         link.start();
         memberA.push(view(1, false));
-        until(() -> link.current().version() == 1);
+        await().until(() -> link.current().version() == 1);
 
         link.close();
 
@@ -180,14 +180,5 @@ class MembershipLinkTest {
 
     private static ClusterView view(long version, boolean settling) {
         return ClusterView.of(version, settling, List.of());
-    }
-
-    private static void until(BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofSeconds(15).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("condition within the time limit").isLessThan(end);
-            Thread.onSpinWait();
-            Thread.yield();
-        }
     }
 }

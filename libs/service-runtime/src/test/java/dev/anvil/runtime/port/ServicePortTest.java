@@ -2,6 +2,7 @@ package dev.anvil.runtime.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ClusterSecretProof;
@@ -141,13 +142,7 @@ class ServicePortTest {
 
     /** Connections are accepted by several threads, so their order is known only if each one waits for the others. */
     private void awaitConnections(int count) {
-        long limit = System.nanoTime() + TIMEOUT.toNanos();
-        while (memory.usedBytes() != (long) count * CONNECTION_BYTES) {
-            assertThat(System.nanoTime())
-                    .as("time until the connection is accepted")
-                    .isLessThan(limit);
-            Thread.onSpinWait();
-        }
+        await().until(() -> memory.usedBytes() == (long) count * CONNECTION_BYTES);
     }
 
     private static void isRefusal(Throwable failure) {

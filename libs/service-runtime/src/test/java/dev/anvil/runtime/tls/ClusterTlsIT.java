@@ -2,6 +2,7 @@ package dev.anvil.runtime.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.membership.v1.ClusterView;
 import dev.anvil.membership.v1.GetViewRequest;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,10 +90,10 @@ class ClusterTlsIT {
         ManagedChannel status = open(client, 1);
         assertThat(call(status)).isEqualTo("served");
         authority.hand(Duration.ofHours(-1));
-        until(() -> !call(client, 1).equals("served"));
+        await().until(() -> !call(client, 1).equals("served"));
         assertThat(call(status)).as("the call that was running").isEqualTo("served");
         authority.hand(Duration.ofHours(1));
-        until(() -> call(client, 1).equals("served"));
+        await().until(() -> call(client, 1).equals("served"));
     }
 
     @Test
@@ -143,13 +143,6 @@ class ClusterTlsIT {
                     .getRegion();
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode().name();
-        }
-    }
-
-    private static void until(BooleanSupplier condition) {
-        long limit = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("condition within the time limit").isLessThan(limit);
         }
     }
 
