@@ -12,6 +12,11 @@
   <!-- Every module with tests depends on this one, so its own tests are in tests/architecture. -->
   <description>What the tests of all modules share: levels, seeds, instances, and the command `anvil test`</description>
 
+  <properties>
+    <!-- It is built with the modules that are published at Maven Central, but only their tests need it. -->
+    <skipPublishing>true</skipPublishing>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
