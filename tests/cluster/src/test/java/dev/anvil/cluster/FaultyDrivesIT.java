@@ -2,8 +2,8 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.client.CatalogueVerificationResult;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.TaskCounts;
 import dev.anvil.cluster.peer.DriveStates;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
@@ -23,8 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,8 +55,6 @@ class FaultyDrivesIT {
     private static final int OF_EACH = WHOLE ? 12 : 3;
     private static final Duration NOTICED = Duration.ofSeconds(5);
     private static final Duration REPAIRED = Duration.ofSeconds(30);
-    /** Longer than the time between the detection of a damage and its repair task. */
-    private static final Duration QUIET = Duration.ofSeconds(4);
 
     private static final Map<String, String> SETTINGS = Map.of(
             "ANVIL_STORAGE_SEGMENT_SIZE",
@@ -317,20 +313,12 @@ class FaultyDrivesIT {
         Waiting.until("every drive was scrubbed", REPAIRED, () -> states.areScrubbedSince(now));
     }
 
-    /** Waits until no shard has been repaired or waited for a repair for some time. */
+    /** The shards of a destroyed segment are unknown after a start, so that only the next audit misses them. */
     private static void awaitRepairs() {
-        AtomicReference<String> seen = new AtomicReference<>("");
-        AtomicLong since = new AtomicLong(System.nanoTime());
-        Waiting.until("all shards are repaired", REPAIRED, () -> {
-            long open = server.administration().countTasks().counts().stream()
-                    .filter(count -> count.type().equals("repair-blob"))
-                    .mapToLong(TaskCounts.Count::count)
-                    .sum();
-            String state = open + " " + states.corruptShards() + " " + states.sealedShards();
-            if (open > 0 || !state.equals(seen.getAndSet(state))) {
-                since.set(System.nanoTime());
-            }
-            return System.nanoTime() - since.get() > QUIET.toNanos();
+        Waiting.until("no shard is missing or corrupt", REPAIRED, () -> {
+            CatalogueVerificationResult.BlobCounts blobs =
+                    server.administration().verify(0).blobs();
+            return blobs.fine() == blobs.total();
         });
     }
 
