@@ -53,6 +53,7 @@
     <module>libs/blob-io</module>
     <module>libs/catalogue</module>
     <module>libs/version-copier</module>
+    <module>tests/memory-catalogue</module>
     <module>metadata-service</module>
     <module>storage-node-service</module>
     <module>membership-service</module>

@@ -74,7 +74,7 @@ begin
                         modified = commit_objects.modified, since = batch_time, part_count = 0, etag = p_etags[1],
                         checksums = p_checksums[1]::jsonb, attributes = p_attributes[1]::jsonb,
                         tags = p_tags[1]::jsonb, encryption = null, tags_changed = null, retention_changed = null,
-                        origin = null
+                        legal_hold_changed = null, origin = null
                     where bucket_id = p_buckets[1] and key = p_keys[1] and latest;
                     insert into usage_delta (
                         bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed)
@@ -134,7 +134,7 @@ begin
                     size = excluded.size, modified = excluded.modified, since = excluded.since, part_count = 0,
                     etag = excluded.etag, checksums = excluded.checksums, attributes = excluded.attributes,
                     tags = excluded.tags, encryption = null, tags_changed = null, retention_changed = null,
-                    origin = null
+                    legal_hold_changed = null, origin = null
             ), counted as (
                 insert into usage_delta (
                     bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed)

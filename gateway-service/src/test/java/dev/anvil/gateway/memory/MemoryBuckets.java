@@ -3,6 +3,7 @@ package dev.anvil.gateway.memory;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.NewBucket;
+import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.catalogue.BucketPage;
@@ -85,12 +86,8 @@ public final class MemoryBuckets implements BucketCatalogue, BucketLookup {
         return buckets.values().stream().anyMatch(bucket -> bucket.id().equals(id));
     }
 
-    Bucket get(BucketId id) {
-        return buckets.values().stream()
-                .filter(bucket -> bucket.id().equals(id))
-                .findFirst()
-                .orElseThrow(
-                        () -> new ServiceFailure(ServiceFailure.Kind.NOT_FOUND, "NO_SUCH_BUCKET", "no bucket " + id));
+    Optional<Versioning> versioning(BucketId id) {
+        return buckets.values().stream().filter(bucket -> bucket.id().equals(id)).findFirst().map(Bucket::versioning);
     }
 
     @Override

@@ -50,6 +50,8 @@ import dev.anvil.gateway.s3.TenantBucketName;
 import dev.anvil.gateway.s3.website.WebsiteHandler;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
+import dev.anvil.memorycatalogue.MemoryObjects;
+import dev.anvil.memorycatalogue.MemoryUploads;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
 import dev.anvil.model.AppPolicy;
@@ -104,8 +106,8 @@ public final class MemoryGateway implements AutoCloseable {
     public final TickingClock clock = new TickingClock();
     public final MemoryDrives drives = new MemoryDrives();
     public final MemoryBuckets buckets = new MemoryBuckets(clock);
-    public final MemoryObjects objects = new MemoryObjects(buckets, clock);
-    public final MemoryUploads uploads = new MemoryUploads(objects, clock);
+    public final MemoryObjects objects = new MemoryObjects(buckets::versioning, clock);
+    public final MemoryUploads uploads = new MemoryUploads(objects, 0);
     public final MemoryStagingBuckets staging = new MemoryStagingBuckets(buckets, objects);
     public final List<ShardDamage> damages = new CopyOnWriteArrayList<>();
     public final BodyBufferPool blocks = new BodyBufferPool();
@@ -142,6 +144,7 @@ public final class MemoryGateway implements AutoCloseable {
     }
 
     public MemoryGateway(RegionName region) {
+        buckets.judgeEmptinessBy(objects::isEmpty);
         BlobIoFactory blobs = new BlobIoFactory(
                 drives,
                 ErasureCoderFactory.choose(CodingKernelType.WORDS),

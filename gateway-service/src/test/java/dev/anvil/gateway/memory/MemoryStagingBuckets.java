@@ -1,11 +1,10 @@
 package dev.anvil.gateway.memory;
 
-import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.gateway.catalogue.StagingBucketCatalogue;
+import dev.anvil.memorycatalogue.MemoryObjects;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import java.util.HashMap;
@@ -39,16 +38,13 @@ public final class MemoryStagingBuckets implements StagingBucketCatalogue {
 
     @Override
     public void publish(BucketId staging, Bucket target, @Nullable Retention retention, String caller) {
-        objects.removeAll(staging)
-                .values()
-                .forEach(versions ->
-                        objects.add(target.id(), (ObjectVersion) versions.getFirst(), WritePreconditions.NONE));
+        objects.addAll(staging, target.id());
         delete(staging);
     }
 
     @Override
     public void delete(BucketId staging) {
-        objects.removeAll(staging);
+        objects.clear(staging);
         Bucket bucket = Objects.requireNonNull(open.remove(staging));
         buckets.delete(bucket.name(), bucket.tenant(), "");
     }

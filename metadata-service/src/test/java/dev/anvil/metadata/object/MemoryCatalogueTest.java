@@ -1,0 +1,7 @@
+package dev.anvil.metadata.object;
+
+class MemoryCatalogueTest extends CatalogueContract {
+    MemoryCatalogueTest() {
+        super(CatalogueUnderTest.memory());
+    }
+}
