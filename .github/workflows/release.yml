@@ -15,7 +15,7 @@ jobs:
     with:
       name: upgrades
       install: long
-      command: ./anvil test PreviousVersionsIT && ./anvil test --long upgrades
+      command: ./anvil test --ci PreviousVersionsIT && ./anvil test --long upgrades
 
   packages:
     needs: upgrade
@@ -44,6 +44,7 @@ jobs:
           sudo --preserve-env=JAVA_HOME,PATH mvn -B -ntp -pl tests/deploy -am -Danvil.levels=packages -Danvil.quick-build \
             -Dspotless.check.skip -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dit.test=PackagesIT \
             -Dfailsafe.failIfNoSpecifiedTests=false verify
+          grep -q "<testcase" tests/deploy/target/failsafe-reports/TEST-*PackagesIT.xml
       - uses: actions/upload-artifact@v4
         with:
           name: release-${{ runner.arch }}

@@ -231,7 +231,8 @@ public final class RegionalCatalogue implements AutoCloseable {
                                 select from pg_locks
                                 where not granted and pg_backend_pid() = any (pg_blocking_pids(pid)))""");
                     await("the second step has ended or waits")
-                            .until(() -> result.isDone() || blocks.query(Boolean.class).single());
+                            .until(() -> result.isDone()
+                                    || blocks.query(Boolean.class).single());
                     return result;
                 })
                 .join();

@@ -1,7 +1,5 @@
 package dev.anvil.console.limit;
 
-import dev.anvil.testkit.Level;
-import dev.anvil.testkit.RunsIn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +7,8 @@ import dev.anvil.console.request.TestRequest;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.concurrent.CompletionService;

@@ -87,7 +87,10 @@ public final class MemoryBuckets implements BucketCatalogue, BucketLookup {
     }
 
     Optional<Versioning> versioning(BucketId id) {
-        return buckets.values().stream().filter(bucket -> bucket.id().equals(id)).findFirst().map(Bucket::versioning);
+        return buckets.values().stream()
+                .filter(bucket -> bucket.id().equals(id))
+                .findFirst()
+                .map(Bucket::versioning);
     }
 
     @Override

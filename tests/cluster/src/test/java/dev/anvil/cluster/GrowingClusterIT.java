@@ -169,7 +169,7 @@ class GrowingClusterIT {
         }
     }
 
-    /** {@code -Danvil.fuzz.seconds=600} sets the duration. */
+    /** {@code -Danvil.campaign.seconds=600} sets the duration. */
     @Test
     @Order(5)
     void randomInputDoesNotAffectANode() throws Exception {
@@ -177,7 +177,7 @@ class GrowingClusterIT {
         Footprint before = first.footprint();
         long begun = System.nanoTime();
         long end = begun
-                + Duration.ofSeconds(Integer.getInteger("anvil.fuzz.seconds", 5))
+                + Duration.ofSeconds(Integer.getInteger("anvil.campaign.seconds", 5))
                         .toNanos();
         try (HostileTraffic traffic = new HostileTraffic(first.clusterAddress(), seed)) {
             do {

@@ -29,7 +29,7 @@ public enum Level {
     DATABASES("databases that are full, fail over, or are restored"),
     KILLS("processes that are killed under load", "-Danvil.linearizability.steps=2000"),
     NODES("nodes that join, leave and are cut off"),
-    REBALANCING("objects that move to new drives and nodes", "-Danvil.fuzz.seconds=60"),
+    REBALANCING("objects that move to new drives and nodes", "-Danvil.campaign.seconds=60"),
     SITES("random changes, replication and regions", "-Danvil.campaign.seconds=180"),
     PROXIES(
             "proxies, the shared cache, monitoring and single sign-on",

@@ -134,6 +134,25 @@ class TestCommandTest {
     }
 
     @Test
+    void aNameThatSelectsNoTestFailsTheRun() throws Exception {
+        mavenReports(PASSED);
+
+        assertThat(run("StoreIT", "StoreIT#rea*", "StoreIT#raeds")).isFalse();
+        assertThat(output()).contains("named.log\n    StoreIT#raeds\n\n");
+    }
+
+    @Test
+    void aModuleThatRunsNoTestFailsTheRun() throws Exception {
+        write("pom.xml", "<module>store</module><module>cache</module>");
+        write("cache/pom.xml", "</parent><artifactId>cache</artifactId>");
+        write("cache/src/test/java/CacheTest.java", "class CacheTest {}");
+        mavenReports(PASSED);
+
+        assertThat(run()).isFalse();
+        assertThat(output()).contains("quick.log\n    cache\n");
+    }
+
+    @Test
     void theLongChecksContinueAfterAPartHasFailed() throws Exception {
         mavenReports(FAILED);
         mavenReports(PASSED);

@@ -65,6 +65,7 @@ record Options(
                 names.add(argument.replaceAll("/$", ""));
             }
         }
+        require(names.isEmpty() || !mode.equals("--coverage"), "--coverage takes no names");
         boolean isLong = mode.equals("--long");
         require(!isLong || names.isEmpty() || !parts.isEmpty(), "--long has no part " + String.join(", ", names));
         List<Level> levels = switch (mode) {
@@ -84,7 +85,7 @@ record Options(
 
     /** A skipped test lacks a tool or a right. That is normal on a laptop, but not where a change is judged. */
     boolean allowsSkips() {
-        return !strict && (levels.isEmpty() || levels.equals(List.of(Level.QUICK)));
+        return !strict && !coverage && (levels.isEmpty() || levels.equals(List.of(Level.QUICK)));
     }
 
     boolean analyses() {

@@ -1,14 +1,20 @@
 package dev.anvil.testkit.run;
 
 import dev.anvil.testkit.Level;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The tests of one call of Maven: those of these classes or methods that belong to one of the levels. */
-record Selection(List<Level> levels, List<MavenModule> modules, List<String> tests) {
+/**
+ * The tests of one call of Maven: those of these classes or methods that belong to one of the levels.
+ *
+ * @param expected the modules, classes and methods of which at least one test must run
+ */
+record Selection(List<Level> levels, List<MavenModule> modules, List<String> tests, List<String> expected) {
     static Selection of(List<Level> levels, List<MavenModule> all) {
         List<MavenModule> modules = all.stream()
                 .filter(module -> levels.stream().anyMatch(module.levels()::contains))
@@ -18,7 +24,8 @@ record Selection(List<Level> levels, List<MavenModule> modules, List<String> tes
                 modules,
                 modules.stream()
                         .flatMap(module -> module.testClasses().stream())
-                        .toList());
+                        .toList(),
+                modules.stream().map(MavenModule::folder).toList());
     }
 
     /**
@@ -47,7 +54,27 @@ record Selection(List<Level> levels, List<MavenModule> modules, List<String> tes
         return new Selection(
                 levels.isEmpty() ? byDefault : levels,
                 modules.stream().distinct().toList(),
-                tests);
+                tests,
+                names);
+    }
+
+    /** A misspelt method, or a module whose tests Maven has left out, must not pass unnoticed. */
+    List<String> withoutResults(Path folder) throws IOException {
+        List<Result> results = Result.readAll(folder);
+        List<String> missing = new ArrayList<>();
+        for (String name : expected) {
+            // Maven allows * in the names of methods, and joins several with +.
+            String regex = name.replace("$", "\\$").replace("*", ".*").replaceFirst("#(.*)", "(#($1))?");
+            Pattern test = Pattern.compile(regex.replace('+', '|') + "([#$].*)?");
+            boolean isModule =
+                    modules.stream().anyMatch(module -> module.folder().equals(name));
+            if (isModule
+                    ? Result.readAll(folder.resolve(name)).isEmpty()
+                    : results.stream().map(Result::test).noneMatch(test.asMatchPredicate())) {
+                missing.add(name);
+            }
+        }
+        return missing;
     }
 
     List<String> mavenOptions() {

@@ -110,7 +110,8 @@ final class TestCommand {
                 return;
             }
         }
-        run(level.toString(), selection, properties, level.isLong() ? "--long " + level + " " : "");
+        String levelArguments = level.isLong() ? "--long " + level + " " : level == Level.CI ? "--ci " : "";
+        run(level.toString(), selection, properties, levelArguments);
     }
 
     private void run(String name, Selection selection, List<String> properties, String levelArguments)
@@ -163,12 +164,13 @@ final class TestCommand {
             }
         });
         List<Result> results = read(folder);
+        List<String> missing = selection.withoutResults(folder);
         if (status != 0) {
             addError("The build failed", errors.ofTheBuild(), log);
         } else if (errors.sawFailedTests() && results.stream().noneMatch(Result::failed)) {
             addError("Maven reports a failed test that has no result", errors.ofTheBuild(), log);
-        } else if (results.isEmpty()) {
-            addError("No test was found", List.of(), log);
+        } else if (!missing.isEmpty()) {
+            addError("These have run no test", missing, log);
         }
         return results;
     }
