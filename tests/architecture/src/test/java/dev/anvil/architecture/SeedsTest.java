@@ -2,6 +2,8 @@ package dev.anvil.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run can be repeated only if its tests take their random choices from its seed, or from a constant. */
+@RunsIn(Level.CI)
 class SeedsTest {
     /** {@code SecureRandom} and UUIDs remain for keys and for names that must differ between runs. */
     private static final Pattern UNSEEDED = Pattern.compile(String.join(

@@ -133,8 +133,19 @@ final class MultipartTest {
 
     @Test
     void checksumHeaderRefersToTheObject() {
+        upload = gateway.send(
+                        "POST",
+                        "/films/long?uploads",
+                        "x-amz-checksum-algorithm",
+                        "CRC32",
+                        "x-amz-checksum-type",
+                        "FULL_OBJECT")
+                .element("UploadId");
         String document = "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>"
                 + part(1, "hello").replace("\"", "&quot;") + "</ETag></Part></CompleteMultipartUpload>";
+        assertThat(gateway.send("POST", "/films/long?uploadId=" + upload, document, "x-amz-checksum-crc32", "AAAAAA==")
+                        .code())
+                .isEqualTo("BadDigest");
         Reply done =
                 gateway.send("POST", "/films/long?uploadId=" + upload, document, "x-amz-checksum-crc32", "NhCmhg==");
         assertThat(done.status()).isEqualTo(200);
@@ -245,7 +256,7 @@ final class MultipartTest {
         String document = "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>"
                 + part(1, "hello").replace("\"", "&quot;")
                 + "</ETag><ChecksumCRC32>NhCmhg==</ChecksumCRC32></Part></CompleteMultipartUpload>";
-        gateway.send("POST", "/films/long?uploadId=" + upload, document, "x-amz-checksum-crc32", "AAAAAA==-1");
+        gateway.send("POST", "/films/long?uploadId=" + upload, document, "x-amz-checksum-crc32", "FKTmaw==-1");
         Reply attributes =
                 gateway.send("GET", "/films/long?attributes", "x-amz-object-attributes", "ObjectParts,ObjectSize,ETag");
         assertThat(attributes.element("ObjectSize")).isEqualTo("5");

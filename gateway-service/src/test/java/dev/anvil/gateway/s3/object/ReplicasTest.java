@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -15,6 +16,7 @@ final class ReplicasTest {
     private static final String VERSION = "0198f0f0aaaa7000800000000000000a";
 
     private final MemoryGateway gateway = new MemoryGateway();
+    private Instant tagsChanged = Instant.parse("2026-11-19T10:05:00.123456789Z");
 
     @BeforeEach
     void createBucket() {
@@ -218,7 +220,9 @@ final class ReplicasTest {
                 .isEqualTo("InvalidRequest");
     }
 
+    /** Each copy has later tags than the one before. */
     private Reply copyOntoItself(String source, String... headers) {
+        tagsChanged = tagsChanged.plusSeconds(1);
         List<String> all = new ArrayList<>(List.of(
                 "",
                 "x-amz-copy-source",
@@ -230,7 +234,7 @@ final class ReplicasTest {
                 "x-minio-source-mtime",
                 "2026-11-19T10:00:00.123456789Z",
                 "x-minio-source-replication-tagging-timestamp",
-                "2026-11-19T10:05:00.123456789Z"));
+                tagsChanged.toString()));
         all.addAll(List.of(headers));
         return gateway.send("PUT", "/photos/cat?versionId=null", all.toArray(String[]::new));
     }
