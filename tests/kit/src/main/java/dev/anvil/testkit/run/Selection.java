@@ -63,18 +63,24 @@ record Selection(List<Level> levels, List<MavenModule> modules, List<String> tes
         List<Result> results = Result.readAll(folder);
         List<String> missing = new ArrayList<>();
         for (String name : expected) {
-            // Maven allows * in the names of methods, and joins several with +.
-            String regex = name.replace("$", "\\$").replace("*", ".*").replaceFirst("#(.*)", "(#($1))?");
-            Pattern test = Pattern.compile(regex.replace('+', '|') + "([#$].*)?");
             boolean isModule =
                     modules.stream().anyMatch(module -> module.folder().equals(name));
             if (isModule
                     ? Result.readAll(folder.resolve(name)).isEmpty()
-                    : results.stream().map(Result::test).noneMatch(test.asMatchPredicate())) {
+                    : results.stream().map(Result::test).noneMatch(selectedBy(name))) {
                 missing.add(name);
             }
         }
         return missing;
+    }
+
+    /** Maven allows * in the names of methods, and joins several with +. A class can also fail as a whole. */
+    private static Predicate<String> selectedBy(String name) {
+        String[] parts = name.split("#", 2);
+        String rest = parts.length == 1
+                ? "[#$].*"
+                : "#(" + parts[1].replace("*", ".*").replace('+', '|') + ")";
+        return Pattern.compile(Pattern.quote(parts[0]) + "(" + rest + ")?").asMatchPredicate();
     }
 
     List<String> mavenOptions() {
