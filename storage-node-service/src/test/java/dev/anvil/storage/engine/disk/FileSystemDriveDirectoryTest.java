@@ -18,16 +18,39 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests files on a real file system, with and without direct I/O for large writes. */
 class FileSystemDriveDirectoryTest {
     @TempDir
     Path folder;
+
+    /** The page cache outlives a killed process, and the simulation has its own disk, so neither misses a sync. */
+    @ParameterizedTest
+    @EnumSource
+    void syncsReachTheOperatingSystem(DirectIo directIo) throws IOException {
+        var directory = new FileSystemDriveDirectory(folder, directIo, 1, new SharedFileSystemSpace());
+        Path events = folder.resolve("events.jfr");
+        try (Recording recording = new Recording();
+                DriveFile file = directory.create("file")) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            file.write(0, ByteBuffer.allocate(100));
+            file.sync();
+            directory.syncDirectory();
+            recording.dump(events);
+        }
+        assertThat(RecordingFile.readAllEvents(events))
+                .extracting(event -> event.getString("path"))
+                .contains(folder.resolve("file").toString(), folder.toString());
+    }
 
     /**
      * Appends of all sizes and alignments to a new and to a reused file, with zeros written ahead. The data is read
