@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The command that runs a test. Each part of {@code anvil test --long} is a level, and ends within 20 minutes. */
+/** The command that runs a test. Each part of {@code anvil test --long} is a level of its own. */
 public enum Level {
     QUICK("unit tests, the catalogue against PostgreSQL, and an instance with an S3 client"),
     CI("the other integration tests, attacks, the console, real programs, models, and each kind of fault"),
