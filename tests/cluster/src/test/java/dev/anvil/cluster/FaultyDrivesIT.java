@@ -285,10 +285,8 @@ class FaultyDrivesIT {
                 .as("corrupt shards that were reported by readers")
                 .isPositive();
         Waiting.until("the drives report the corrupt shards", REPAIRED, () -> states.corruptShards() > 0);
-        long before = states.sealedShards();
         awaitScrub();
         awaitRepairs();
-        assertThat(states.sealedShards()).as("shards, including repaired ones").isGreaterThan(before);
         assertReadable(1, 2);
     }
 

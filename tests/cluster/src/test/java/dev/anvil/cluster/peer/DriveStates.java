@@ -39,10 +39,6 @@ public final class DriveStates implements AutoCloseable {
         return drives().stream().mapToLong(DriveStatus::getLiveBytes).sum();
     }
 
-    public long sealedShards() {
-        return drives().stream().mapToLong(DriveStatus::getSealedShards).sum();
-    }
-
     /** Returns whether every drive has completed a scrub since this time. */
     public boolean areScrubbedSince(long epochMillis) {
         return drives().stream().allMatch(drive -> drive.getScrubbedMillis() > epochMillis);
