@@ -22,6 +22,7 @@ final class PeriodicNodeRosterUpdater {
     private final NodeStateChangeLogger stateLog;
     private final Supplier<Optional<Announcement>> ownAnnouncement;
     private long lastLogNanos = System.nanoTime();
+    private boolean listening;
 
     PeriodicNodeRosterUpdater(
             ThreadSafeNodeRoster roster,
@@ -37,6 +38,10 @@ final class PeriodicNodeRosterUpdater {
     Duration tick() {
         Optional<Announcement> own = ownAnnouncement.get();
         own.ifPresent(ownRegistration::announce);
+        if (!listening) {
+            roster.postponeSettling();
+            listening = own.isPresent();
+        }
         roster.tick();
         if (System.nanoTime() - lastLogNanos >= STATE_LOG_INTERVAL.toNanos()) {
             lastLogNanos = System.nanoTime();

@@ -214,6 +214,11 @@ final class NodeRosterStateMachine {
                 });
     }
 
+    /** Lets the settling time begin now. Time in which nodes could not connect says nothing about them. */
+    void postponeSettling(Instant now) {
+        startedAt = now;
+    }
+
     /** Advances the time. Must be called a few times per {@code suspectAfter}. */
     void tick(Instant now) {
         lost.removeObsolete(present(), now);

@@ -35,6 +35,11 @@ public final class ThreadSafeNodeRoster {
         change(() -> roster.tick(clock.instant()));
     }
 
+    /** Lets the settling time begin now, unless it has ended. */
+    public void postponeSettling() {
+        change(() -> roster.postponeSettling(clock.instant()));
+    }
+
     /** Returns whether {@link #tick} has nothing to do within this time. */
     public boolean isStableFor(Duration time) {
         lock.lock();
