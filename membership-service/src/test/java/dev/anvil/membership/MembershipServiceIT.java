@@ -1,5 +1,6 @@
 package dev.anvil.membership;
 
+import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -180,7 +181,6 @@ class MembershipServiceIT {
     }
 
     @Test
-    @TimingSensitive("The service must start and the nodes reconnect within its settling time.")
     void restartOfMembershipRemovesNoNodeFromTheView() throws IOException {
         service.close();
         int port = freePort();
@@ -228,7 +228,7 @@ class MembershipServiceIT {
         long begun = System.nanoTime();
         service.close();
 
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(4));
+        TooSlow.assertAtMost("The shutdown", Duration.ofNanos(System.nanoTime() - begun), Duration.ofSeconds(4));
         assertThat(storage.current().nodeOf(drive.id())).isPresent();
     }
 

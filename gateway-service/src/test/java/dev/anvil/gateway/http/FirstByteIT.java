@@ -1,5 +1,7 @@
 package dev.anvil.gateway.http;
 
+import java.time.Duration;
+import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.catalogue.Credential;
@@ -46,12 +48,9 @@ class FirstByteIT {
                             .timer()
                             .max(TimeUnit.SECONDS))
                     .isGreaterThan(1.9);
-            assertThat(meters.get("anvil.s3.first.byte")
-                            .tag("operation", "GetObject")
-                            .timer()
-                            .max(TimeUnit.SECONDS))
-                    .isPositive()
-                    .isLessThan(1);
+            Duration firstByte = Duration.ofNanos((long) meters.get("anvil.s3.first.byte").tag("operation", "GetObject").timer().max(TimeUnit.NANOSECONDS));
+assertThat(firstByte).isPositive();
+TooSlow.assertAtMost("The first byte", firstByte, Duration.ofSeconds(1));
             assertThat(meters.find("anvil.s3.first.byte")
                             .tag("operation", "PutObject")
                             .timer())

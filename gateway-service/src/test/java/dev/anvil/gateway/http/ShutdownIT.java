@@ -1,5 +1,6 @@
 package dev.anvil.gateway.http;
 
+import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.http.RawClient.Response;
@@ -27,7 +28,8 @@ final class ShutdownIT {
         int management = gateway.managementPort();
         assertThat(ready(port).status()).isEqualTo(200);
         assertThat(readiness(management)).isEqualTo(200);
-        Thread stopping = Thread.ofVirtual().start(gateway::close);
+        Thread stopping = Thread.ofVirtual().unstarted(gateway::close);
+TooSlow.runWithin(Duration.ofSeconds(2), () -> {stopping.start();
         Response answer = ready(port);
         for (long end = System.nanoTime() + LIMIT.toNanos(); answer.status() == 200 && System.nanoTime() < end; ) {
             answer = ready(port);
@@ -38,7 +40,8 @@ final class ShutdownIT {
                         "{\"ready\":false,\"writable\":false,\"reasons\":[\"this gateway is starting or stopping\"]}\n");
         assertThat(answer.header("Connection")).isEqualTo("close");
         assertThat(readiness(management)).isEqualTo(503);
-        stopping.join();
+        });
+stopping.join();
     }
 
     private static Response ready(int port) throws IOException {

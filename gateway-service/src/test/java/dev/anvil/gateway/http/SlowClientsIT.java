@@ -1,5 +1,7 @@
 package dev.anvil.gateway.http;
 
+import java.time.Duration;
+import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.catalogue.Credential;
@@ -143,26 +145,27 @@ class SlowClientsIT {
 
     /** Signed transfers may pause for five seconds before they make room. */
     private static void assertServes(int port) throws IOException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        assertThat(statusOf(port, "GET /ready HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n", deadline))
+        long began = System.nanoTime();
+        assertThat(statusOf(port, "GET /ready HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n", began))
                 .isEqualTo(200);
-        assertThat(statusOf(port, signed("PUT", "Content-Length: 2\r\n") + "ok", deadline))
+        assertThat(statusOf(port, signed("PUT", "Content-Length: 2\r\n") + "ok", began))
                 .isEqualTo(200);
-        assertThat(System.nanoTime()).isLessThan(deadline);
+        assertInTime(began);
+}
+
+private static void assertInTime(long began) {
+TooSlow.assertAtMost("Serving another client", Duration.ofNanos(System.nanoTime() - began), Duration.ofSeconds(10));
     }
 
     /**
      * Like all clients, tries again if the gateway closes the connection before the request arrives. This happens if a
      * slow client that connected earlier is accepted at that moment and needs the place of an idle connection.
      */
-    private static int statusOf(int port, String request, long deadline) throws IOException {
+    private static int statusOf(int port, String request, long began) throws IOException {
         while (true) {
             try (RawClient client = new RawClient(port)) {
                 return client.exchange(request).status();
-            } catch (EOFException e) {
-                if (System.nanoTime() > deadline) {
-                    throw e;
-                }
+            } catch (EOFException _) {assertInTime(began);
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.anvil.blob;
 
+import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.erasure.CodingKernelType;
@@ -68,11 +69,8 @@ final class HedgedReadsTest {
         // Hedged requests are not sent before the minimum delay, even if the drives are fast.
         Duration hedgedAtOnce = percentile(well, 0.99).plus(BlobIoSettings.DEFAULT.minHedge());
         Duration doubled = percentile(well, 0.99).multipliedBy(2);
-        assertThat(percentile(slow, 0.99))
-                .isLessThanOrEqualTo(doubled.compareTo(hedgedAtOnce) > 0 ? doubled : hedgedAtOnce);
-        assertThat(percentile(slow, 1))
-                .as("slowest read: none waits for the slow drive")
-                .isLessThan(SLOW.dividedBy(2));
+        TooSlow.assertAtMost("The 99th percentile", percentile(slow, 0.99), doubled.compareTo(hedgedAtOnce) > 0 ? doubled : hedgedAtOnce);
+        TooSlow.assertAtMost("The slowest read", percentile(slow, 1), SLOW.dividedBy(2));
     }
 
     /** The higher value exceeds the maximum delay before a hedged request. */

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.history;
 
+import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.DeletionRequest;
@@ -217,7 +218,7 @@ class HistorySpeedIT {
                     puts,
                     longest / 1_000_000);
             assertThat(visible).isTrue();
-            assertThat(Duration.ofNanos(longest)).isLessThan(Duration.ofSeconds(1));
+            TooSlow.assertAtMost("The slowest write", Duration.ofNanos(longest), Duration.ofSeconds(1));
             return done;
         }
     }

@@ -1,5 +1,6 @@
 package dev.anvil.storage.rpc;
 
+import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.ShardId;
@@ -67,7 +68,7 @@ class NodeShutdownIT {
         ApplicationAvailability availability = node.bean(ApplicationAvailability.class);
         ServiceChannelFactory channels = node.bean(ServiceChannelFactory.class);
         int port = node.port();
-        CompletableFuture<Void> stopped = stop(node);
+        TooSlow.runWithin(Duration.ofSeconds(3), () -> {CompletableFuture<Void> stopped = stop(node);
         while (availability.getReadinessState() != ReadinessState.REFUSING_TRAFFIC) {
             Thread.onSpinWait();
         }
@@ -84,7 +85,8 @@ class NodeShutdownIT {
             latecomer.shutdownNow();
         }
         stopped.get(QUICK.toSeconds(), TimeUnit.SECONDS);
-        node.close();
+        });
+node.close();
     }
 
     /** Uses a separate thread, so that a slow stop does not delay the next test. */

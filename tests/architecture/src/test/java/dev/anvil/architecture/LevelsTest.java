@@ -38,6 +38,14 @@ class LevelsTest {
                 .allMatch(name -> name.matches("\\w+(Test|IT)"), "ends with Test or IT");
     }
 
+    /** Maven leaves out static nested classes. {@code ResultRecorderTest} runs its examples itself. */
+    @Test
+    void noTestIsInANestedClass() {
+        assertThat(sourcesWith("^ {8,}@(Test|\\w+Test|TestFactory|TestTemplate)\\b"))
+                .extracting(Source::name)
+                .containsExactly("ResultRecorderTest");
+    }
+
     @Test
     void everyModuleWithTestsIsBuilt() throws IOException {
         String pom = Files.readString(ROOT.resolve("pom.xml"));

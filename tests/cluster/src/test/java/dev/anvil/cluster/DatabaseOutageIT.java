@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.testkit.Instance;
@@ -86,7 +87,7 @@ class DatabaseOutageIT {
                 assertThat(statusOf(() ->
                                 s3.putObject(b -> b.bucket("outage").key("refused"), RequestBody.fromString("no"))))
                         .isEqualTo(503);
-                assertThat(Duration.ofNanos(System.nanoTime() - requested)).isLessThan(FAST);
+                TooSlow.assertAtMost("The refusals", Duration.ofNanos(System.nanoTime() - requested), FAST);
             }
         } finally {
             signal("CONT", processes);
@@ -142,14 +143,10 @@ class DatabaseOutageIT {
         return RandomBytes.of(key.hashCode(), 4_096);
     }
 
-    private void awaitMore(int writes) throws InterruptedException {
-        int before = acknowledged.size();
-        long limit = System.nanoTime() + UNTIL_RECOVERED.toNanos();
-        while (acknowledged.size() < before + writes) {
-            assertThat(System.nanoTime()).as("writes succeed again").isLessThan(limit);
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
-    }
+    private void awaitMore(int writes) {
+int wanted = acknowledged.size() + writes;
+Waiting.until("writes succeed again", UNTIL_RECOVERED, () -> acknowledged.size() >= wanted);
+}
 
     private static int statusOf(Runnable request) {
         try {

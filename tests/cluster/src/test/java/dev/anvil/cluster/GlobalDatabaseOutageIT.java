@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.testkit.Instance;
@@ -55,7 +56,7 @@ class GlobalDatabaseOutageIT {
                                     .asUtf8String())
                             .isEqualTo(key);
                     served++;
-                    assertThat(since(away)).isLessThan(BOUND.plus(SLACK));
+                    TooSlow.assertAtMost("The expiry of the cache", since(away), BOUND.plus(SLACK));
                 } catch (S3Exception e) {
                     refusal = e;
                 }
@@ -63,7 +64,8 @@ class GlobalDatabaseOutageIT {
             System.out.println(served + " objects written and read, and refused after "
                     + since(away).toMillis() + " ms: " + refusal.getMessage());
             assertThat(served).isPositive();
-            assertThat(since(away)).isBetween(BOUND.minus(Duration.ofSeconds(5)), BOUND.plus(SLACK));
+            assertThat(since(away)).isGreaterThan(BOUND.minus(Duration.ofSeconds(5)));
+TooSlow.assertAtMost("The first refusal", since(away), BOUND.plus(SLACK));
             assertThat(refusal.statusCode()).isEqualTo(503);
             assertThat(refusal.awsErrorDetails().errorCode()).isEqualTo("ServiceUnavailable");
             assertThat(refusal.awsErrorDetails().errorMessage()).contains("The metadata service is unavailable");

@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.testkit.FreePorts;
@@ -48,7 +49,7 @@ class SharedCacheIT {
                 assertThat(admin.getObjectAsBytes(b -> b.bucket(BUCKET).key(key))
                                 .asUtf8String())
                         .isEqualTo(key);
-                assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(5));
+                TooSlow.assertAtMost("A put and a get", Duration.ofNanos(System.nanoTime() - began), Duration.ofSeconds(5));
             }
             revoked(suite, "without-redis");
             redis = RedisProcess.start(port);
@@ -79,7 +80,7 @@ class SharedCacheIT {
                     .succeeded();
             long disabled = System.nanoTime();
             while (isServed(app)) {
-                assertThat(Duration.ofNanos(System.nanoTime() - disabled)).isLessThan(Duration.ofSeconds(2));
+                TooSlow.assertAtMost("The revocation", Duration.ofNanos(System.nanoTime() - disabled), Duration.ofSeconds(2));
             }
         }
     }

@@ -1,5 +1,7 @@
 package dev.anvil.testkit.run;
 
+import java.time.Duration;
+import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
@@ -33,7 +35,7 @@ class ResultRecorderTest {
                 .containsExactlyInAnyOrder(
                         "Examples#failsOnce [1] 1 PASSED",
                         "Examples#failsOnce [2] 2 FAILED",
-                        "Examples#hurries PASSED timing-sensitive",
+                        "Examples#isLate FAILED", "Examples#hurriesAndIsLate FAILED, may be repeated", "Examples#hurriesAndIsWrong FAILED",
                         "Examples#needsATool SKIPPED");
     }
 
@@ -60,7 +62,7 @@ class ResultRecorderTest {
                         new ResultRecorder(Optional.of(folder)));
         return Result.readAll(folder).stream()
                 .map(result -> result.title().replace("ResultRecorderTest$", "").replace("number = ", "") + " "
-                        + result.outcome() + (result.timingSensitive() ? " timing-sensitive" : ""))
+                        + result.outcome() + (result.mayBeRepeated() ? ", may be repeated" : ""))
                 .toList();
     }
 
@@ -73,7 +75,18 @@ class ResultRecorderTest {
 
         @Test
         @TimingSensitive("an example")
-        void hurries() {}
+        void hurriesAndIsLate() { isLate(); }
+
+        @Test
+        @TimingSensitive("an example")
+        void hurriesAndIsWrong() throws Exception {
+            TooSlow.runWithin(Duration.ofHours(1), () -> failsOnce(2));
+        }
+
+        @Test
+        void isLate() {
+            TooSlow.assertAtMost("An example", Duration.ofSeconds(2), Duration.ofSeconds(1));
+        }
 
         @Test
         void needsATool() {

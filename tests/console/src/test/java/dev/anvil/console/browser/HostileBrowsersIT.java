@@ -1,5 +1,6 @@
 package dev.anvil.console.browser;
 
+import dev.anvil.testkit.TooSlow;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -142,7 +143,7 @@ class HostileBrowsersIT {
             assertThat(status).isEqualTo(200);
         }
         durations.sort(null);
-        assertThat(durations.get(REQUESTS_DURING_ATTACK - 2)).isLessThan(MAX_RESPONSE_TIME);
+        TooSlow.assertAtMost("The second slowest page", durations.get(REQUESTS_DURING_ATTACK - 2), MAX_RESPONSE_TIME);
     }
 
     @ParameterizedTest

@@ -17,9 +17,10 @@ import java.util.stream.Stream;
  *
  * @param test the name that selects it, such as {@code UpIT#starts}; only the class if that failed as a whole
  * @param invocation the arguments of a parameterized test, or empty
+ * @param mayBeRepeated whether the test depends on the speed of the machine, and has failed at a time limit
  * @param detail the stack trace of a failure, or the reason for a skip
  */
-record Result(String test, String invocation, Outcome outcome, boolean timingSensitive, String detail) {
+record Result(String test, String invocation, Outcome outcome, boolean mayBeRepeated, String detail) {
     /** The system property with the folder for the results. Each module has a folder in it, and each JVM a file. */
     static final String FOLDER = "anvil.results";
 
@@ -54,7 +55,7 @@ record Result(String test, String invocation, Outcome outcome, boolean timingSen
     }
 
     String toLine() {
-        return Stream.of(test, invocation, outcome.name(), Boolean.toString(timingSensitive), detail)
+        return Stream.of(test, invocation, outcome.name(), Boolean.toString(mayBeRepeated), detail)
                 .map(field -> URLEncoder.encode(field, UTF_8))
                 .collect(Collectors.joining(" ", "", "\n"));
     }

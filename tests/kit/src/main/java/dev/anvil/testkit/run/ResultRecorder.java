@@ -1,5 +1,6 @@
 package dev.anvil.testkit.run;
 
+import dev.anvil.testkit.TooSlow;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
@@ -43,7 +44,7 @@ public final class ResultRecorder implements TestExecutionListener {
 
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
-        write(test, Outcome.SKIPPED, reason);
+        write(test, Outcome.SKIPPED, false, reason);
     }
 
     @Override
@@ -52,20 +53,20 @@ public final class ResultRecorder implements TestExecutionListener {
         switch (result.getStatus()) {
             case SUCCESSFUL -> {
                 if (test.isTest()) {
-                    write(test, Outcome.PASSED, "");
+                    write(test, Outcome.PASSED, false, "");
                 }
             }
             case ABORTED ->
-                write(test, Outcome.SKIPPED, cause.map(Throwable::getMessage).orElse(""));
+                write(test, Outcome.SKIPPED, false, cause.map(Throwable::getMessage).orElse(""));
             case FAILED ->
                 write(
                         test,
-                        Outcome.FAILED,
+                        Outcome.FAILED, test.getTags().contains(TestTag.create(TimingSensitive.TAG)) && cause.filter(TooSlow::caused).isPresent(),
                         cause.map(ResultRecorder::stackTrace).orElse(""));
         }
     }
 
-    private synchronized void write(TestIdentifier test, Outcome outcome, String detail) {
+    private synchronized void write(TestIdentifier test, Outcome outcome, boolean mayBeRepeated, String detail) {
         if (folder.isEmpty()) {
             return;
         }
@@ -75,7 +76,7 @@ public final class ResultRecorder implements TestExecutionListener {
                 nameOf(test),
                 isInvocation ? test.getDisplayName() : "",
                 outcome,
-                test.getTags().contains(TestTag.create(TimingSensitive.TAG)),
+mayBeRepeated,
                 detail);
         try {
             Path file = Files.createDirectories(folder.get())

@@ -19,7 +19,7 @@ final class Verdict {
     /** The tests that get a second attempt. There are none if another test has failed, since the run fails anyway. */
     static List<String> testsToRepeat(List<Result> results) {
         List<Result> failed = results.stream().filter(Result::failed).toList();
-        return failed.stream().allMatch(Result::timingSensitive)
+        return failed.stream().allMatch(Result::mayBeRepeated)
                 ? failed.stream().map(Result::test).distinct().toList()
                 : List.of();
     }
