@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
@@ -69,6 +70,7 @@ final class InviteCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         DataFolder folder = new DataFolder(data);
+        DataFolderOwner.require(folder);
         if (!Files.exists(folder.env())) {
             throw new ClientFailure("no running instance in " + folder + ": start it with `"
                     + InvokedCommandName.asTyped() + " up --detach --data " + folder + "`");

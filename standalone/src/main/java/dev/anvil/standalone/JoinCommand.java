@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
@@ -62,6 +63,7 @@ final class JoinCommand implements Callable<Integer> {
         JoinToken invitation = JoinToken.parse(
                 token.equals("-") ? new String(System.in.readAllBytes(), StandardCharsets.US_ASCII).strip() : token);
         DataFolder folder = options.folder();
+        DataFolderOwner.require(folder);
         NewNodeDataFolder unused = NewNodeDataFolder.require(folder);
         UpSettings settings =
                 UpCommand.readSettings(options, environment(invitation)).withFreePorts(System.out::println);

@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
@@ -72,6 +73,7 @@ final class MoveDatabaseCommand implements Callable<Integer> {
                     + " beginning with a letter");
         }
         DataFolder folder = new DataFolder(data);
+        DataFolderOwner.require(folder);
         DatabaseUrls sources = includedDatabases(folder);
         PostgresServerUrl server = PostgresServerUrl.parse(url.equals("-") ? firstLineOfInput() : url);
         // Flyway would report each of its steps.
@@ -110,7 +112,6 @@ final class MoveDatabaseCommand implements Callable<Integer> {
         if (Files.notExists(folder.lock())) {
             throw new ClientFailure(folder + " is not the data folder of an instance: give it with --data DIR");
         }
-        requireOwner(folder);
         if (Files.exists(folder.databases())) {
             throw new ClientFailure("the databases already have a server of their own: see " + folder.databases());
         }
@@ -126,14 +127,5 @@ final class MoveDatabaseCommand implements Callable<Integer> {
                     + PostgresServerUrl.parse(urls.regional()) + ": move its databases with the tools of PostgreSQL");
         }
         return urls;
-    }
-
-    /** The instance could not read a file that another user has written. */
-    private static void requireOwner(DataFolder folder) throws IOException {
-        Path file = Files.exists(folder.lock()) ? folder.lock() : folder.root();
-        if (!Files.getAttribute(file, "unix:uid").equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"))) {
-            throw new ClientFailure("run this command as the user of the instance: sudo -u "
-                    + Files.getOwner(file).getName() + " " + InvokedCommandName.asTyped() + " " + NAME + " ...");
-        }
     }
 }

@@ -36,7 +36,8 @@ final class RestartForRemoteAccess {
         PersistedStartOptions before = PersistedStartOptions.read(folder);
         long printedBefore = Files.size(folder.console());
         before.with(PersistedStartOptions.NETWORK, address).write(folder);
-        Files.writeString(folder.restart(), "");
+        Files.deleteIfExists(folder.restart());
+Files.createFile(folder.restart());
         boolean _ = instance.destroy();
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (network(folder).isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InvokedCommandName;
@@ -72,6 +73,7 @@ final class UpCommand implements Callable<Integer> {
     /** Also refuses data folders that cannot be used. */
     static UpSettings readSettings(UpOptions options, Map<String, String> environment) throws IOException {
         DataFolder folder = options.folder();
+        DataFolderOwner.require(folder);
         OptionalLong running = InstanceLock.holder(folder);
         if (running.isPresent()) {
             throw alreadyRunning(folder, running);

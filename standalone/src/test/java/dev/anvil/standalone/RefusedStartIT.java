@@ -1,5 +1,8 @@
 package dev.anvil.standalone;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.testkit.Checkout;
@@ -58,5 +61,20 @@ class RefusedStartIT {
         Tool.Outcome up = up(Map.of());
         assertThat(up.status()).isEqualTo(1);
         assertThat(up.output()).contains("contains the data of MinIO", "moving-from-minio.md");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"up --data", "server", "down --data", "admin nodes invite --data", "admin database move - --data"})
+    void rootDoesNotChangeTheFolderOfAnotherUser(String arguments) throws IOException {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root can give files to other users");
+        Path data = Files.setAttribute(Files.createDirectory(folder.resolve("data")), "unix:uid", 54_321);
+        List<String> command = new ArrayList<>(List.of((arguments + " data").split(" ")));
+        command.addFirst(Checkout.anvil());
+
+        Tool.Outcome outcome = new Tool(folder, Map.of()).run(command);
+
+        assertThat(outcome.status()).isEqualTo(1);
+        assertThat(outcome.output()).contains(data + " belongs to the user 54321", "sudo -u '#54321'");
+        assertThat(data).isEmptyDirectory();
     }
 }

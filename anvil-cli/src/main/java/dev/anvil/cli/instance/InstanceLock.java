@@ -1,5 +1,6 @@
 package dev.anvil.cli.instance;
 
+import java.nio.file.LinkOption;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -27,7 +28,7 @@ public final class InstanceLock implements AutoCloseable {
     /** Returns empty if another process holds the lock. */
     public static Optional<InstanceLock> acquire(DataFolder folder) throws IOException {
         FileChannel channel = FileChannel.open(
-                folder.lock(), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                folder.lock(), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
         if (tryLock(channel) == null) {
             channel.close();
             return Optional.empty();
@@ -43,7 +44,7 @@ public final class InstanceLock implements AutoCloseable {
         if (!Files.exists(file)) {
             return OptionalLong.empty();
         }
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
             if (tryLock(channel) != null) {
                 return OptionalLong.empty();
             }

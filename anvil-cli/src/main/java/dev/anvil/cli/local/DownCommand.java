@@ -1,5 +1,6 @@
 package dev.anvil.cli.local;
 
+import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.SupervisorPidFile;
@@ -33,6 +34,7 @@ public final class DownCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         DataFolder folder = data.folder();
+        DataFolderOwner.require(folder);
         // Must come first, so that an instance that crashes now is not restarted.
         boolean supervised = SupervisorPidFile.delete(folder);
         OptionalLong pid = InstanceLock.holder(folder);

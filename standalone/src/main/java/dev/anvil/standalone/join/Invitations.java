@@ -51,7 +51,7 @@ public final class Invitations {
     /** Creates an invitation that is valid only while the condition holds. */
     synchronized byte[] create(Instant now, Duration validity, String invitedBy, BooleanSupplier condition)
             throws IOException {
-        Files.createDirectories(folder);
+        createFolder();
         // Otherwise a deleted account could keep all places occupied.
         for (Path file : valid(now)) {
             if (find(file.getFileName().toString(), now).isEmpty()) {
@@ -65,7 +65,7 @@ public final class Invitations {
     }
 
     private byte[] store(Instant now, Duration validity, String invitedBy, boolean conditional) throws IOException {
-        Files.createDirectories(folder);
+        createFolder();
         if (valid(now).size() >= MAX_VALID) {
             throw new ClientFailure(
                     "there are " + MAX_VALID + " unused invitations: use one of them, or delete " + folder);
@@ -79,14 +79,15 @@ public final class Invitations {
                         INVITED_BY, invitedBy,
                         CONDITIONAL, String.valueOf(conditional)))
                 .write(file(key.id()));
-        // The administrator of the machine may have created it, and the instance runs as another user.
-        UserPrincipal owner = Files.getOwner(folder.toAbsolutePath().getParent());
-        for (Path created : List.of(folder, file(key.id()))) {
-            if (!Files.getOwner(created).equals(owner)) {
-                Files.setOwner(created, owner);
-            }
-        }
         return code;
+    }
+
+    /** A link is refused, because every file in the folder that is not a valid invitation is deleted. */
+    private void createFolder() throws IOException {
+        if (Files.isSymbolicLink(folder)) {
+            throw new ClientFailure(folder + " is a symbolic link: delete it, and invite again");
+        }
+        Files.createDirectories(folder);
     }
 
     /** Also deletes expired invitations. */
