@@ -6,11 +6,15 @@
 # ANVIL_RELEASES  the address of the releases (default: the one that this file was published at)
 # ANVIL_VERSION   a version instead of the newest one
 # ANVIL_HOME      the folder of the installation (default: ~/.local/share/anvil)
+# ANVIL_SIGNER    the repository at GitHub whose workflow has signed the release (default: that of this file)
+#
+# If cosign is installed, the signature of the release is verified.
 set -eu
 
 main() {
     # The build of a release inserts its address.
-    releases=${ANVIL_RELEASES:-@RELEASES@}
+    published=@RELEASES@
+    releases=${ANVIL_RELEASES:-$published}
     [ -n "$releases" ] || fail "set ANVIL_RELEASES to the address of the releases"
     home=${ANVIL_HOME:-$HOME/.local/share/anvil}
     bin=$HOME/.local/bin
@@ -35,6 +39,7 @@ main() {
     if [ -x "$home/$name/anvil" ]; then
         echo "$name is already installed in $home"
     else
+        verify_signature
         echo "Downloading $archive"
         download "$from/$archive" "$work/$archive"
         (cd "$work" && grep "  $archive\$" SHA256SUMS | sha256sum -c - >/dev/null 2>&1) ||
@@ -57,6 +62,28 @@ main() {
     esac
     echo "Start it:   $command up"
     echo "Remove it:  rm -r $home $bin/anvil    # your data stays in the folders where you started it"
+}
+
+# The signature covers SHA256SUMS. It must come from the tag of this version, also if the files come from a mirror.
+verify_signature() {
+    case $published in
+        https://github.com/*/releases) signer=${ANVIL_SIGNER:-${published%/releases}} ;;
+        *) signer=${ANVIL_SIGNER:-} ;;
+    esac
+    if [ -z "$signer" ]; then
+        echo "This release is not signed, so only its checksum is verified."
+    elif ! command -v cosign >/dev/null; then
+        [ -z "${ANVIL_SIGNER:-}" ] || fail "ANVIL_SIGNER is set, but the command cosign is not installed"
+        echo "Only the checksum is verified. To verify the signature as well, install cosign first."
+    else
+        version=${name#anvil-}
+        version=${ANVIL_VERSION:-${version%-"$platform"}}
+        download "$from/SHA256SUMS.sigstore.json" "$work/signature"
+        cosign verify-blob "$work/SHA256SUMS" --bundle "$work/signature" \
+            --certificate-oidc-issuer https://token.actions.githubusercontent.com \
+            --certificate-identity "$signer/.github/workflows/release.yml@refs/tags/v$version" </dev/null ||
+            fail "cosign could not verify that $signer has signed version $version, so nothing was installed"
+    fi
 }
 
 fail() {

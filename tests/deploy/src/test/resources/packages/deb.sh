@@ -1,11 +1,13 @@
 # The Debian package as a service of systemd: install, start, store an object, install again, remove, purge.
 dpkg -i /release/anvil_*.deb
 [ "$(systemctl is-active anvil)" = inactive ]
+[ "$(stat -c %U:%a /etc/anvil/anvil.conf)" = root:600 ]
 systemctl enable --now anvil
 timeout 300 sh -c 'until [ -e /var/lib/anvil/anvil.env ]; do sleep 0.2; done'
 anvil bucket create photos --data /var/lib/anvil
 anvil object put /opt/anvil/VERSION photos/version --data /var/lib/anvil
 [ "$(stat -c %U /var/lib/anvil/anvil.env)" = anvil ]
+[ -n "$(anvil admin nodes invite --data /var/lib/anvil 2>&1 | grep 'sudo -u anvil')" ]
 
 # An upgrade keeps the settings and restarts the service.
 echo 'CONSOLE_BIND_ADDR=127.0.0.1:9999' >>/etc/anvil/anvil.conf

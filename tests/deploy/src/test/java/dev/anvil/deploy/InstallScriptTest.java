@@ -1,5 +1,8 @@
 package dev.anvil.deploy;
 
+import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -27,6 +30,7 @@ class InstallScriptTest {
     Path folder;
 
     private HttpServer server;
+    private String publishedAt = "";
 
     private record Run(int exitCode, String output) {}
 
@@ -93,6 +97,29 @@ class InstallScriptTest {
         assertThat(run.output()).contains("could not download", "/download/v9.9.9/SHA256SUMS");
     }
 
+    /** Sigstore needs the internet, so a script takes the place of cosign. Its signatures contain only the signer. */
+    @Test
+    void onlyTheSignatureOfThisRepositoryAndVersionIsAccepted() throws Exception {
+        Path cosign = Files.writeString(folder.resolve("cosign"), """
+                #!/bin/sh
+                [ "$1 $3 $7" = "verify-blob --bundle --certificate-identity" ] && [ "$(cat "$4")" = "$8" ]
+                """);
+        assertThat(cosign.toFile().setExecutable(true)).isTrue();
+        publishedAt = "https://github.com/owner/anvil/releases";
+        Path signature = publish("latest/download", "1.2.0").resolveSibling("SHA256SUMS.sigstore.json");
+        String signer = "https://github.com/owner/anvil/.github/workflows/release.yml@refs/tags/v1.2.0";
+
+        assertThat(install("").output()).contains("could not download", "SHA256SUMS.sigstore.json");
+        for (String other : List.of(signer.replace("owner", "stranger"), signer.replace("1.2.0", "1.1.0"))) {
+            Files.writeString(signature, other);
+            assertThat(install("").output()).contains("cosign could not verify");
+        }
+        assertThat(installations()).doesNotExist();
+
+        Files.writeString(signature, signer);
+        assertThat(install("").exitCode()).isZero();
+    }
+
     private Path installations() {
         return folder.resolve("home/.local/share/anvil");
     }
@@ -130,7 +157,9 @@ class InstallScriptTest {
 
     /** @param version empty for the newest one */
     private Run install(String version) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder("sh", SCRIPT.toString()).redirectErrorStream(true);
+        Path script = Files.writeString(folder.resolve("install.sh"), Files.readString(SCRIPT).replace("@RELEASES@", publishedAt));
+ProcessBuilder builder = new ProcessBuilder("sh", script.toString()).redirectErrorStream(true);
+builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
         builder.environment().put("HOME", folder.resolve("home").toString());
         builder.environment()
                 .put("ANVIL_RELEASES", "http://127.0.0.1:" + server.getAddress().getPort());
