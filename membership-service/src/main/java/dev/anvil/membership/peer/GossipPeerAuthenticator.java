@@ -26,7 +26,7 @@ import org.slf4j.event.Level;
 /**
  * Admits peers that know the cluster secret to the gossip. Each side sends a random nonce and expects it back with an
  * HMAC over the nonce, both peer ids and the region, so that a response cannot be relayed from another peer. A peer
- * that fails is disconnected and blocked for a while, and learns nothing about the secret.
+ * that fails is disconnected and blocked for a while.
  */
 final class GossipPeerAuthenticator implements PeerListener {
     private static final Logger LOG = LoggerFactory.getLogger(GossipPeerAuthenticator.class);
@@ -71,7 +71,7 @@ final class GossipPeerAuthenticator implements PeerListener {
             Runnable onAdmitted) {
         this.host = host;
         this.gossip = gossip;
-        this.secret = secret;
+        this.secret = secret.stretched();
         this.region = region;
         this.logLimiter = logLimiter;
         this.hasJoinAddresses = hasJoinAddresses;

@@ -64,8 +64,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @RunsIn(Level.CI)
 class ClusterGossipIT {
-    private static final ClusterSecret OURS = ClusterSecret.of("the secret of these members");
-    private static final ClusterSecret THEIRS = ClusterSecret.of("the secret of other members");
+    private static final ClusterSecret OURS = ClusterSecret.of("a1".repeat(32));
+    private static final ClusterSecret THEIRS = ClusterSecret.of("b2".repeat(32));
     private static final Topic TOPIC = new Topic("anvil-cluster");
 
     private final List<AutoCloseable> open = new ArrayList<>();

@@ -28,7 +28,7 @@ class PeriodicNodeRosterUpdaterTest {
     void settlingTimeBeginsWhenTheServerListens() {
         assertThat(isSettlingAfter(60)).isTrue();
 
-        own = Optional.of(new Announcement(NodeId.create(), NodeRole.MEMBERSHIP, "a:1", "", List.of()));
+        own = Optional.of(new Announcement(NodeId.create(), NodeRole.MEMBERSHIP, "a:1", "", List.of(), "", ""));
 
         assertThat(isSettlingAfter(60)).isTrue();
         assertThat(isSettlingAfter(3)).isTrue();

@@ -57,7 +57,7 @@ public final class ClusterCertificates {
     /** Issues a certificate for this process. */
     public static ClusterTls issue(ClusterSecret secret, Instant now) {
         try {
-            KeyPair authority = authorityKey(secret);
+            KeyPair authority = authorityKey(secret.stretched());
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec(CURVE));
             KeyPair own = generator.generateKeyPair();

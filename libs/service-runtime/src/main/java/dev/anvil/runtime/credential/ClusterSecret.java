@@ -1,5 +1,9 @@
 package dev.anvil.runtime.credential;
 
+import java.security.GeneralSecurityException;
+import javax.crypto.spec.PBEKeySpec;
+import javax.crypto.SecretKeyFactory;
+import java.util.regex.Pattern;
 import dev.anvil.model.crypto.Hashes;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +14,12 @@ import java.nio.charset.StandardCharsets;
  */
 public final class ClusterSecret {
     public static final int MIN_CHARACTERS = 16;
+
+    /** The form of the secrets that Anvil, the chart and {@code openssl rand} generate. */
+    private static final Pattern GENERATED = Pattern.compile("[0-9a-f]{32,}|[A-Za-z0-9+/=]{43,}");
+
+    /** OWASP's recommendation for PBKDF2 with HMAC-SHA256. */
+    private static final int ITERATIONS = 600_000;
 
     private final byte[] key;
 
@@ -26,6 +36,26 @@ public final class ClusterSecret {
                             + " characters, for example from: openssl rand -hex 32");
         }
         return new ClusterSecret(secret.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Returns the secret for signatures that strangers receive, and with which they can test guesses offline. A secret
+     * that a person may have chosen is stretched like a password, which is slow on purpose.
+     */
+    public ClusterSecret stretched() {
+        String secret = new String(key, StandardCharsets.UTF_8);
+        if (GENERATED.matcher(secret).matches()) {
+            return this;
+        }
+        // Nodes share nothing but the secret, so the salt cannot be random.
+        byte[] salt = "anvil-cluster-secret-v1".getBytes(StandardCharsets.UTF_8);
+        try {
+            return new ClusterSecret(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                    .generateSecret(new PBEKeySpec(secret.toCharArray(), salt, ITERATIONS, 256))
+                    .getEncoded());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JVM lacks PBKDF2", e);
+        }
     }
 
     /** Signs a message for one purpose, so that the signature is not valid for any other. */
