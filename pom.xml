@@ -127,6 +127,8 @@
     <!-- Test JVMs run for seconds, which is too short for the C2 compiler to pay off. -->
     <anvil.test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</anvil.test.jvm>
     <anvil.test.agent/>
+    <!-- `anvil test` shows no warnings, so it lets Error Prone look only for errors. -->
+    <anvil.warnings>-XepDisableWarningsInGeneratedCode</anvil.warnings>
   </properties>
 
   <dependencyManagement>
@@ -412,7 +414,7 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:RequireExplicitNullMarking:ERROR</arg>
+              <arg>-Xplugin:ErrorProne ${anvil.warnings} -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:RequireExplicitNullMarking:ERROR</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>

@@ -1,5 +1,8 @@
 package dev.anvil.standalone.service;
 
+import java.util.ArrayList;
+import java.util.zip.CRC32C;
+import java.io.File;
 import dev.anvil.console.ConsoleApplication;
 import dev.anvil.console.session.OneTimeSignInLink;
 import dev.anvil.runtime.setting.HostPort;
@@ -56,12 +59,16 @@ final class AotContextGenerator extends ContextAotProcessor {
     }
 
     /** @param arguments a folder for the generated sources, and that of the compiled classes of this module */
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        Path output = Path.of(arguments[0]);
+        Path checksums = output.resolve("checksums");
+        if (Files.exists(checksums) && Files.readAllLines(checksums).equals(checksumsOfTheClassPath())) {
+            return;
+        }
         // The environment of the build must not change the generated code.
         System.setProperty(AbstractEnvironment.IGNORE_GETENV_PROPERTY_NAME, "true");
         // Otherwise Spring Data would connect to the database.
         System.setProperty("spring.aot.repositories.enabled", "false");
-        Path output = Path.of(arguments[0]);
         UpSettings settings = UpSettings.read(new UpOptions(), Map.of());
         Secrets secrets = new Secrets("unused", "unused", "unused-cluster-secret", "unused");
         ServiceEnvironmentVariables variables = new ServiceEnvironmentVariables(settings, secrets);
@@ -82,6 +89,7 @@ final class AotContextGenerator extends ContextAotProcessor {
                 ConsoleApplication.class,
                 _ -> RunningConsole.start(RunningConsole.variables(settings, secrets, Map.of()), links));
         compile(output, Path.of(arguments[1]));
+        Files.write(checksums, checksumsOfTheClassPath());
         // Some services have started threads already.
         System.exit(0);
     }
@@ -95,25 +103,39 @@ final class AotContextGenerator extends ContextAotProcessor {
     }
 
     /** Spring generates sources, and proxies as classes. */
-    private static void compile(Path generated, Path classes) throws IOException {
+    private static void compile(Path generated, Path classes) throws IOException, InterruptedException {
         for (Path proxies : filesIn(generated, 2, folder -> folder.endsWith("classes"))) {
             FileSystemUtils.copyRecursively(proxies, classes);
         }
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-            List<Path> sources = filesIn(
-                    generated, Integer.MAX_VALUE, file -> file.toString().endsWith(".java"));
-            List<String> options = List.of("-d", classes.toString(), "-proc:none", "-parameters", "-nowarn");
-            if (!compiler.getTask(null, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
-                    .call()) {
-                throw new IllegalStateException("the generated code in " + generated + " does not compile");
+        // This JVM gives all objects the same hash code, which would make the compiler several times slower.
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
+                "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC",
+                "-classpath", System.getProperty("java.class.path"),
+                "-d", classes.toString(), "-proc:none", "-parameters", "-nowarn"));
+        filesIn(generated, Integer.MAX_VALUE, file -> file.toString().endsWith(".java"))
+                .forEach(source -> command.add(source.toString()));
+        if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
+            throw new IllegalStateException("the generated code in " + generated + " does not compile");
+        }
+    }
+
+    /** The class path contains both the input and the compiled output, so nothing is to do while it is unchanged. */
+    private static List<String> checksumsOfTheClassPath() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            for (Path file : filesIn(Path.of(entry), Integer.MAX_VALUE, Files::isRegularFile)) {
+                CRC32C checksum = new CRC32C();
+                checksum.update(Files.readAllBytes(file));
+                lines.add(file + " " + checksum.getValue());
             }
         }
+        return lines;
     }
 
     private static List<Path> filesIn(Path folder, int depth, Predicate<Path> filter) throws IOException {
         try (Stream<Path> files = Files.walk(folder, depth)) {
-            return files.filter(filter).toList();
+            return files.filter(filter).sorted().toList();
         }
     }
 
