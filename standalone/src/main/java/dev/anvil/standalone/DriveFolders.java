@@ -1,5 +1,12 @@
 package dev.anvil.standalone;
 
+import dev.anvil.cli.output.ErrorMessageFormatter;
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.DriveRefused;
+import dev.anvil.storage.engine.SuperblockStore;
+import dev.anvil.storage.engine.Superblock;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.client.ClientFailure;
 import java.io.IOException;
@@ -48,6 +55,37 @@ final class DriveFolders {
         } catch (IOException | UncheckedIOException _) {
             // A disk is mounted, but broken. The storage node reports it and uses the others.
             return false;
+        }
+    }
+
+    /** Refuses a new catalogue for drives that belong to one. The store would look empty, although its data exists. */
+    void requireUnused() {
+        List<Path> used = drives.stream().filter(DriveFolders::belongsToACatalogue).toList();
+        if (!used.isEmpty()) {
+            throw new ClientFailure("""
+                    the catalogue in %s is missing, but %d of the drives in %s belong to it. \
+                    Their objects cannot be read without it, so Anvil does not start with an empty one.
+                      - If the catalogue is on another disk, mount that disk.
+                      - If it is on another server, set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL.
+                      - If it is lost, restore it from a backup: see docs/operations/backup.md.
+                      - For a new, empty store, give another folder with --data DIR.
+                    Keep the drives: erasing them destroys the content of all objects for good\
+                    """.formatted(folder.postgres(), used.size(), folder.drives()));
+        }
+    }
+
+    /** An interrupted first start leaves drives that belong to no catalogue yet. */
+    private static boolean belongsToACatalogue(Path drive) {
+        if (isEmpty(drive)) {
+            return false;
+        }
+        try {
+            return new SuperblockStore(new FileSystemDriveDirectory(drive, DirectIo.NONE, 1, new SharedFileSystemSpace()))
+                    .read()
+                    .flatMap(Superblock::catalogue)
+                    .isPresent();
+        } catch (IOException | DriveRefused e) {
+            throw new ClientFailure("Anvil creates a catalogue only if all drives are unused, but it cannot read " + drive + ": " + ErrorMessageFormatter.of(e), e);
         }
     }
 

@@ -97,6 +97,9 @@ final class InstanceLifecycle {
             out.println("  with " + requestedSettings.remembered() + "\n  from " + folder.settings()
                     + ", which options and variables override");
         }
+        if (InstanceDatabases.wouldBeCreated(requestedSettings)) {
+            new DriveFolders(folder, requestedSettings.drives()).requireUnused();
+        }
         requestedSettings.remembered().write(folder);
         removeReadyFiles();
         UpSettings settings = requestedSettings.withFreePorts(progress::print);

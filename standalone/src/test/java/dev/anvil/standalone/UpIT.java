@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import dev.anvil.testkit.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -99,6 +100,7 @@ class UpIT {
         assertThat(stopped.pid()).doesNotExist();
         assertThat(stopped.env()).doesNotExist();
         assertThat(stopped.postgres().resolve("data/postmaster.pid")).doesNotExist();
+        startWithoutTheCatalogueIsRefused(stopped);
 
         try (Instance up = Instance.up(data, Map.of("ANVIL_HISTORY_RETENTION", "0s", "ANVIL_RECLAIM_DELAY", "1s"));
                 S3Client s3 = up.client()) {
@@ -131,6 +133,19 @@ class UpIT {
         assertThat(put.get()).isFalse();
         assertThat(up.process().exitCode()).isEqualTo(TERMINATED);
         assertThat(up.output()).contains("anvil stopped");
+    }
+
+    /** The disk of the data folder is lost, and the drives are mounted in a new one. */
+    private void startWithoutTheCatalogueIsRefused(DataFolder stopped) throws IOException {
+        DataFolder replacement = new DataFolder(Files.createDirectory(folder.resolve("replacement")));
+        Files.createSymbolicLink(replacement.drives(), stopped.drives());
+
+        Tool.Outcome up = new Tool(folder, Map.of()).run(List.of(Checkout.anvil(), "up", "--data", replacement.toString()));
+
+        assertThat(up.status()).isEqualTo(1);
+        assertThat(up.output()).contains(replacement.postgres() + " is missing, but 6 of the drives", "Keep the drives");
+        assertThat(replacement.postgres()).doesNotExist();
+        assertThat(replacement.secrets()).doesNotExist();
     }
 
     private static void secondStartIsRefused(Instance running) throws Exception {

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.database;
 
+import java.nio.file.Path;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.database.MovedDatabaseUrls;
@@ -31,6 +32,9 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
 
     /** In {@code settings.env}, so that the loss of {@code databases.env} is noticed. */
     private static final String EXTERNAL = "ANVIL_EXTERNAL_DATABASES";
+
+    /** In {@code settings.env} of a node that has joined a cluster. */
+    private static final String JOINED = "BOOTSTRAP_ADDRS";
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CHECK_INTERVAL_IN_MOVE = Duration.ofMillis(50);
@@ -89,6 +93,16 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
         return databases;
     }
 
+    /** Returns whether a start with these settings would create empty databases in the included PostgreSQL. */
+    public static boolean wouldBeCreated(UpSettings settings) throws IOException {
+        Path postgres = settings.folder().postgres();
+        Optional<DatabaseUrls> variables = settings.databases();
+        return settings.roles().runs(ServiceRole.METADATA)
+                && Files.notExists(settings.folder().databases())
+                && (variables.isEmpty() || EmbeddedPostgres.hasAddress(postgres, variables.get()))
+ && !settings.remembered().values().containsKey(EXTERNAL) && !settings.remembered().values().containsKey(JOINED) && !EmbeddedPostgres.hasDatabases(postgres);
+    }
+
     /** A shell can still have the variables of an earlier anvil.env, also after the old data was deleted. */
     private static boolean areIncluded(DatabaseUrls urls, DataFolder folder, String password) throws IOException {
         return Files.exists(folder.databases())
@@ -105,7 +119,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
             throw new ClientFailure(folder.databases() + " is missing, but the databases of this node are on another"
                     + " server: restore the file, or set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
         }
-        if (settings.remembered().values().containsKey("BOOTSTRAP_ADDRS")) {
+        if (settings.remembered().values().containsKey(JOINED)) {
             throw new ClientFailure("this node has joined a cluster, so the role metadata needs the databases of that"
                     + " cluster: copy databases.env of another node to " + folder
                     + ", or give --roles without metadata");

@@ -63,7 +63,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 new DiskSpaceReserveFile(folder.reserve(), Files.getFileStore(root)::getUsableSpace);
         reserve.prepareStart();
         PostgresTools tools = PostgresTools.in(PostgresBinaries.of(environment).unpacked(), folder);
-        if (!Files.exists(folder.data())) {
+        if (!hasDatabases(root)) {
             progress.print("creating the databases");
             createDatabases(folder, tools, password);
         }
@@ -83,6 +83,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
             tools.control(TIMEOUT, "reload");
         });
         return new EmbeddedPostgres(folder, tools, urls(port, password), reserve, space);
+    }
+
+    public static boolean hasDatabases(Path root) {
+        return Files.exists(new PostgresFolder(root).data());
     }
 
     /** Stops the server if an instance that was killed has left it running. */

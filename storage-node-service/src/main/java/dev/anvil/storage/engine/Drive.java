@@ -291,7 +291,8 @@ public final class Drive implements AutoCloseable {
         if (current.catalogue().isPresent() && !current.catalogue().get().equals(stamp.catalogue())) {
             throw new DriveForeign("drive " + current.drive() + " belongs to catalogue "
                     + current.catalogue().get() + ", not to " + stamp.catalogue()
-                    + ": remove all its data before it is used for another installation");
+                    + ": connect this node to the databases of that catalogue, or restore them from a backup."
+ + " Erasing the drive destroys its part of every object in that catalogue for good");
         }
     }
 
