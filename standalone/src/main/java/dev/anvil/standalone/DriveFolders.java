@@ -1,14 +1,14 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.output.ErrorMessageFormatter;
-import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
-import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
-import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
-import dev.anvil.storage.engine.DriveRefused;
-import dev.anvil.storage.engine.SuperblockStore;
-import dev.anvil.storage.engine.Superblock;
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.storage.engine.StorageFailure.DriveRefused;
+import dev.anvil.storage.engine.Superblock;
+import dev.anvil.storage.engine.SuperblockStore;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,7 +60,8 @@ final class DriveFolders {
 
     /** Refuses a new catalogue for drives that belong to one. The store would look empty, although its data exists. */
     void requireUnused() {
-        List<Path> used = drives.stream().filter(DriveFolders::belongsToACatalogue).toList();
+        List<Path> used =
+                drives.stream().filter(DriveFolders::belongsToACatalogue).toList();
         if (!used.isEmpty()) {
             throw new ClientFailure("""
                     the catalogue in %s is missing, but %d of the drives in %s belong to it. \
@@ -80,12 +81,16 @@ final class DriveFolders {
             return false;
         }
         try {
-            return new SuperblockStore(new FileSystemDriveDirectory(drive, DirectIo.NONE, 1, new SharedFileSystemSpace()))
+            return new SuperblockStore(
+                            new FileSystemDriveDirectory(drive, DirectIo.NONE, 1, new SharedFileSystemSpace()))
                     .read()
                     .flatMap(Superblock::catalogue)
                     .isPresent();
         } catch (IOException | DriveRefused e) {
-            throw new ClientFailure("Anvil creates a catalogue only if all drives are unused, but it cannot read " + drive + ": " + ErrorMessageFormatter.of(e), e);
+            throw new ClientFailure(
+                    "Anvil creates a catalogue only if all drives are unused, but it cannot read " + drive + ": "
+                            + ErrorMessageFormatter.of(e),
+                    e);
         }
     }
 

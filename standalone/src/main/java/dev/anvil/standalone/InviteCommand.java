@@ -1,8 +1,8 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.InvokedCommandName;

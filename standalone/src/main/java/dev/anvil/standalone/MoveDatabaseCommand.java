@@ -1,7 +1,7 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InvokedCommandName;

@@ -37,7 +37,7 @@ final class RestartForRemoteAccess {
         long printedBefore = Files.size(folder.console());
         before.with(PersistedStartOptions.NETWORK, address).write(folder);
         Files.deleteIfExists(folder.restart());
-Files.createFile(folder.restart());
+        Files.createFile(folder.restart());
         boolean _ = instance.destroy();
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (network(folder).isEmpty()) {

@@ -1,9 +1,7 @@
 package dev.anvil.standalone;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
@@ -19,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @RunsIn(Level.CI)
 class RefusedStartIT {
@@ -64,7 +64,9 @@ class RefusedStartIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"up --data", "server", "down --data", "admin nodes invite --data", "admin database move - --data"})
+    @ValueSource(
+            strings = {"up --data", "server", "down --data", "admin nodes invite --data", "admin database move - --data"
+            })
     void rootDoesNotChangeTheFolderOfAnotherUser(String arguments) throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can give files to other users");
         Path data = Files.setAttribute(Files.createDirectory(folder.resolve("data")), "unix:uid", 54_321);

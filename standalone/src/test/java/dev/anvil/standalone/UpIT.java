@@ -1,12 +1,12 @@
 package dev.anvil.standalone;
 
-import dev.anvil.testkit.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.standalone.peer.DriveBytes;
+import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -140,10 +140,12 @@ class UpIT {
         DataFolder replacement = new DataFolder(Files.createDirectory(folder.resolve("replacement")));
         Files.createSymbolicLink(replacement.drives(), stopped.drives());
 
-        Tool.Outcome up = new Tool(folder, Map.of()).run(List.of(Checkout.anvil(), "up", "--data", replacement.toString()));
+        Tool.Outcome up =
+                new Tool(folder, Map.of()).run(List.of(Checkout.anvil(), "up", "--data", replacement.toString()));
 
         assertThat(up.status()).isEqualTo(1);
-        assertThat(up.output()).contains(replacement.postgres() + " is missing, but 6 of the drives", "Keep the drives");
+        assertThat(up.output())
+                .contains(replacement.postgres() + " is missing, but 6 of the drives", "Keep the drives");
         assertThat(replacement.postgres()).doesNotExist();
         assertThat(replacement.secrets()).doesNotExist();
     }

@@ -1,8 +1,8 @@
 package dev.anvil.cli.instance;
 
-import dev.anvil.client.ClientFailure;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.anvil.client.ClientFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,8 @@ public final class DataFolderOwner {
         }
         if (Files.isDirectory(folder.root()) && Files.isReadable(folder.root())) {
             try (Stream<Path> entries = Files.list(folder.root())) {
-                entries.filter(entry -> user == ROOT || Files.isSymbolicLink(entry)).forEach(files::add);
+                entries.filter(entry -> user == ROOT || Files.isSymbolicLink(entry))
+                        .forEach(files::add);
             }
         }
         for (Path file : files) {

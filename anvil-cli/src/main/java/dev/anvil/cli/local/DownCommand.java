@@ -1,7 +1,7 @@
 package dev.anvil.cli.local;
 
-import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.client.ClientFailure;

@@ -51,7 +51,8 @@ class DataFolderOwnerTest {
     @Test
     void linksOfOtherUsersAreRefused() throws IOException {
         Path link = give(Files.createSymbolicLink(folder.root().resolveSibling("link"), folder.root()), SERVICE);
-        assertThat(DataFolderOwner.foreignFile(new DataFolder(link.resolve("new")), ROOT)).contains(link);
+        assertThat(DataFolderOwner.foreignFile(new DataFolder(link.resolve("new")), ROOT))
+                .contains(link);
 
         give(Files.createSymbolicLink(folder.log(), Path.of("elsewhere")), SERVICE);
         assertThat(DataFolderOwner.foreignFile(folder, ROOT)).contains(folder.log());

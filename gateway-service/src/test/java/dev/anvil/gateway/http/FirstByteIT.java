@@ -1,14 +1,14 @@
 package dev.anvil.gateway.http;
 
-import java.time.Duration;
-import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -48,9 +48,12 @@ class FirstByteIT {
                             .timer()
                             .max(TimeUnit.SECONDS))
                     .isGreaterThan(1.9);
-            Duration firstByte = Duration.ofNanos((long) meters.get("anvil.s3.first.byte").tag("operation", "GetObject").timer().max(TimeUnit.NANOSECONDS));
-assertThat(firstByte).isPositive();
-TooSlow.assertAtMost("The first byte", firstByte, Duration.ofSeconds(1));
+            Duration firstByte = Duration.ofNanos((long) meters.get("anvil.s3.first.byte")
+                    .tag("operation", "GetObject")
+                    .timer()
+                    .max(TimeUnit.NANOSECONDS));
+            assertThat(firstByte).isPositive();
+            TooSlow.assertAtMost("The first byte", firstByte, Duration.ofSeconds(1));
             assertThat(meters.find("anvil.s3.first.byte")
                             .tag("operation", "PutObject")
                             .timer())

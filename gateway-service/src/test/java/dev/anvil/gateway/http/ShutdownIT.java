@@ -1,12 +1,12 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.http.RawClient.Response;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,19 +29,20 @@ final class ShutdownIT {
         assertThat(ready(port).status()).isEqualTo(200);
         assertThat(readiness(management)).isEqualTo(200);
         Thread stopping = Thread.ofVirtual().unstarted(gateway::close);
-TooSlow.runWithin(Duration.ofSeconds(2), () -> {stopping.start();
-        Response answer = ready(port);
-        for (long end = System.nanoTime() + LIMIT.toNanos(); answer.status() == 200 && System.nanoTime() < end; ) {
-            answer = ready(port);
-        }
-        assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.body())
-                .isEqualTo(
-                        "{\"ready\":false,\"writable\":false,\"reasons\":[\"this gateway is starting or stopping\"]}\n");
-        assertThat(answer.header("Connection")).isEqualTo("close");
-        assertThat(readiness(management)).isEqualTo(503);
+        TooSlow.runWithin(Duration.ofSeconds(2), () -> {
+            stopping.start();
+            Response answer = ready(port);
+            for (long end = System.nanoTime() + LIMIT.toNanos(); answer.status() == 200 && System.nanoTime() < end; ) {
+                answer = ready(port);
+            }
+            assertThat(answer.status()).isEqualTo(503);
+            assertThat(answer.body())
+                    .isEqualTo(
+                            "{\"ready\":false,\"writable\":false,\"reasons\":[\"this gateway is starting or stopping\"]}\n");
+            assertThat(answer.header("Connection")).isEqualTo("close");
+            assertThat(readiness(management)).isEqualTo(503);
         });
-stopping.join();
+        stopping.join();
     }
 
     private static Response ready(int port) throws IOException {

@@ -1,15 +1,15 @@
 package dev.anvil.gateway.http;
 
-import java.time.Duration;
-import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import java.io.EOFException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -151,10 +151,11 @@ class SlowClientsIT {
         assertThat(statusOf(port, signed("PUT", "Content-Length: 2\r\n") + "ok", began))
                 .isEqualTo(200);
         assertInTime(began);
-}
+    }
 
-private static void assertInTime(long began) {
-TooSlow.assertAtMost("Serving another client", Duration.ofNanos(System.nanoTime() - began), Duration.ofSeconds(10));
+    private static void assertInTime(long began) {
+        TooSlow.assertAtMost(
+                "Serving another client", Duration.ofNanos(System.nanoTime() - began), Duration.ofSeconds(10));
     }
 
     /**
@@ -165,7 +166,8 @@ TooSlow.assertAtMost("Serving another client", Duration.ofNanos(System.nanoTime(
         while (true) {
             try (RawClient client = new RawClient(port)) {
                 return client.exchange(request).status();
-            } catch (EOFException _) {assertInTime(began);
+            } catch (EOFException _) {
+                assertInTime(began);
             }
         }
     }

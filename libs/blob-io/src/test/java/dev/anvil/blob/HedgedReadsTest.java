@@ -1,6 +1,5 @@
 package dev.anvil.blob;
 
-import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.erasure.CodingKernelType;
@@ -15,6 +14,7 @@ import dev.anvil.model.ShardPlacement;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -69,7 +69,10 @@ final class HedgedReadsTest {
         // Hedged requests are not sent before the minimum delay, even if the drives are fast.
         Duration hedgedAtOnce = percentile(well, 0.99).plus(BlobIoSettings.DEFAULT.minHedge());
         Duration doubled = percentile(well, 0.99).multipliedBy(2);
-        TooSlow.assertAtMost("The 99th percentile", percentile(slow, 0.99), doubled.compareTo(hedgedAtOnce) > 0 ? doubled : hedgedAtOnce);
+        TooSlow.assertAtMost(
+                "The 99th percentile",
+                percentile(slow, 0.99),
+                doubled.compareTo(hedgedAtOnce) > 0 ? doubled : hedgedAtOnce);
         TooSlow.assertAtMost("The slowest read", percentile(slow, 1), SLOW.dividedBy(2));
     }
 

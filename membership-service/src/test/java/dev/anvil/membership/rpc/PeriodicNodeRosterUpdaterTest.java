@@ -2,11 +2,11 @@ package dev.anvil.membership.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.runtime.membership.NodeRole;
-import dev.anvil.model.NodeId;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.SilentNodeTimeouts;
 import dev.anvil.membership.view.ThreadSafeNodeRoster;
+import dev.anvil.model.NodeId;
+import dev.anvil.runtime.membership.NodeRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +15,11 @@ import org.junit.jupiter.api.Test;
 
 class PeriodicNodeRosterUpdaterTest {
     private static final SilentNodeTimeouts TIMEOUTS = new SilentNodeTimeouts(
-            Duration.ofSeconds(3), Duration.ofSeconds(10), Duration.ofMinutes(10), Duration.ofSeconds(4), Duration.ofSeconds(5));
+            Duration.ofSeconds(3),
+            Duration.ofSeconds(10),
+            Duration.ofMinutes(10),
+            Duration.ofSeconds(4),
+            Duration.ofSeconds(5));
 
     private Instant now = Instant.EPOCH;
     private Optional<Announcement> own = Optional.empty();

@@ -1,6 +1,5 @@
 package dev.anvil.metadata.history;
 
-import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.DeletionRequest;
@@ -14,6 +13,7 @@ import dev.anvil.model.ObjectKey;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

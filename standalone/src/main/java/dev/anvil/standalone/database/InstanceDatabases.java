@@ -1,6 +1,5 @@
 package dev.anvil.standalone.database;
 
-import java.nio.file.Path;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.database.MovedDatabaseUrls;
@@ -16,6 +15,7 @@ import dev.anvil.standalone.setting.UpSettings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -100,7 +100,9 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
         return settings.roles().runs(ServiceRole.METADATA)
                 && Files.notExists(settings.folder().databases())
                 && (variables.isEmpty() || EmbeddedPostgres.hasAddress(postgres, variables.get()))
- && !settings.remembered().values().containsKey(EXTERNAL) && !settings.remembered().values().containsKey(JOINED) && !EmbeddedPostgres.hasDatabases(postgres);
+                && !settings.remembered().values().containsKey(EXTERNAL)
+                && !settings.remembered().values().containsKey(JOINED)
+                && !EmbeddedPostgres.hasDatabases(postgres);
     }
 
     /** A shell can still have the variables of an earlier anvil.env, also after the old data was deleted. */

@@ -6,7 +6,6 @@ import dev.anvil.client.ClientFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.UserPrincipal;
 import java.security.SecureRandom;
 import java.time.DateTimeException;
 import java.time.Duration;

@@ -1,8 +1,5 @@
 package dev.anvil.standalone.service;
 
-import java.util.ArrayList;
-import java.util.zip.CRC32C;
-import java.io.File;
 import dev.anvil.console.ConsoleApplication;
 import dev.anvil.console.session.OneTimeSignInLink;
 import dev.anvil.runtime.setting.HostPort;
@@ -11,11 +8,13 @@ import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,9 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import javax.tools.JavaCompiler;
-import javax.tools.StandardJavaFileManager;
-import javax.tools.ToolProvider;
+import java.util.zip.CRC32C;
 import org.springframework.aot.generate.NameGenerator;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringApplication.AbandonedRunException;
@@ -110,9 +107,15 @@ final class AotContextGenerator extends ContextAotProcessor {
         // This JVM gives all objects the same hash code, which would make the compiler several times slower.
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
-                "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC",
-                "-classpath", System.getProperty("java.class.path"),
-                "-d", classes.toString(), "-proc:none", "-parameters", "-nowarn"));
+                "-J-XX:TieredStopAtLevel=1",
+                "-J-XX:+UseSerialGC",
+                "-classpath",
+                System.getProperty("java.class.path"),
+                "-d",
+                classes.toString(),
+                "-proc:none",
+                "-parameters",
+                "-nowarn"));
         filesIn(generated, Integer.MAX_VALUE, file -> file.toString().endsWith(".java"))
                 .forEach(source -> command.add(source.toString()));
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {

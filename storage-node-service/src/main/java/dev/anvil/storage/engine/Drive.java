@@ -292,7 +292,7 @@ public final class Drive implements AutoCloseable {
             throw new DriveForeign("drive " + current.drive() + " belongs to catalogue "
                     + current.catalogue().get() + ", not to " + stamp.catalogue()
                     + ": connect this node to the databases of that catalogue, or restore them from a backup."
- + " Erasing the drive destroys its part of every object in that catalogue for good");
+                    + " Erasing the drive destroys its part of every object in that catalogue for good");
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.anvil.storage.rpc;
 
-import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.ShardId;
@@ -12,6 +11,7 @@ import dev.anvil.storage.v1.WriteAnswer;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import io.grpc.ManagedChannel;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,25 +68,26 @@ class NodeShutdownIT {
         ApplicationAvailability availability = node.bean(ApplicationAvailability.class);
         ServiceChannelFactory channels = node.bean(ServiceChannelFactory.class);
         int port = node.port();
-        TooSlow.runWithin(Duration.ofSeconds(3), () -> {CompletableFuture<Void> stopped = stop(node);
-        while (availability.getReadinessState() != ReadinessState.REFUSING_TRAFFIC) {
-            Thread.onSpinWait();
-        }
-        ManagedChannel latecomer = channels.open(new HostPort("127.0.0.1", port));
-        try {
-            for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(1); System.nanoTime() < end; ) {
-                assertThat(ShardServiceGrpc.newBlockingStub(latecomer)
-                                .describeDrives(DescribeDrivesRequest.getDefaultInstance())
-                                .getDrivesCount())
-                        .isEqualTo(1);
+        TooSlow.runWithin(Duration.ofSeconds(3), () -> {
+            CompletableFuture<Void> stopped = stop(node);
+            while (availability.getReadinessState() != ReadinessState.REFUSING_TRAFFIC) {
+                Thread.onSpinWait();
             }
-            assertThat(stopped).isNotDone();
-        } finally {
-            latecomer.shutdownNow();
-        }
-        stopped.get(QUICK.toSeconds(), TimeUnit.SECONDS);
+            ManagedChannel latecomer = channels.open(new HostPort("127.0.0.1", port));
+            try {
+                for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(1); System.nanoTime() < end; ) {
+                    assertThat(ShardServiceGrpc.newBlockingStub(latecomer)
+                                    .describeDrives(DescribeDrivesRequest.getDefaultInstance())
+                                    .getDrivesCount())
+                            .isEqualTo(1);
+                }
+                assertThat(stopped).isNotDone();
+            } finally {
+                latecomer.shutdownNow();
+            }
+            stopped.get(QUICK.toSeconds(), TimeUnit.SECONDS);
         });
-node.close();
+        node.close();
     }
 
     /** Uses a separate thread, so that a slow stop does not delay the next test. */

@@ -1,12 +1,12 @@
 package dev.anvil.cluster;
 
-import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -144,9 +144,9 @@ class DatabaseOutageIT {
     }
 
     private void awaitMore(int writes) {
-int wanted = acknowledged.size() + writes;
-Waiting.until("writes succeed again", UNTIL_RECOVERED, () -> acknowledged.size() >= wanted);
-}
+        int wanted = acknowledged.size() + writes;
+        Waiting.until("writes succeed again", UNTIL_RECOVERED, () -> acknowledged.size() >= wanted);
+    }
 
     private static int statusOf(Runnable request) {
         try {

@@ -1,12 +1,12 @@
 package dev.anvil.cluster;
 
-import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,7 +65,7 @@ class GlobalDatabaseOutageIT {
                     + since(away).toMillis() + " ms: " + refusal.getMessage());
             assertThat(served).isPositive();
             assertThat(since(away)).isGreaterThan(BOUND.minus(Duration.ofSeconds(5)));
-TooSlow.assertAtMost("The first refusal", since(away), BOUND.plus(SLACK));
+            TooSlow.assertAtMost("The first refusal", since(away), BOUND.plus(SLACK));
             assertThat(refusal.statusCode()).isEqualTo(503);
             assertThat(refusal.awsErrorDetails().errorCode()).isEqualTo("ServiceUnavailable");
             assertThat(refusal.awsErrorDetails().errorMessage()).contains("The metadata service is unavailable");

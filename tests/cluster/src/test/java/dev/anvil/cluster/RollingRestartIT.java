@@ -61,8 +61,8 @@ class RollingRestartIT {
         assumeTrue(ProxyKind.HAPROXY.isInstalled(), "HAProxy is not installed");
         assumeTrue(Tool.isInstalled("openssl"), "openssl is not installed, which makes the proxy's certificate");
         postgres = ClusterDatabases.start();
-        Map<String, String> environment = new HashMap<>(
-                ClusterDatabases.settings("127.0.0.1", postgres.getPort(), "rolling-1", "c3".repeat(32)));
+        Map<String, String> environment =
+                new HashMap<>(ClusterDatabases.settings("127.0.0.1", postgres.getPort(), "rolling-1", "c3".repeat(32)));
         environment.put("ANVIL_DRAIN_DELAY", "3s");
         for (int i = 0; i < NODES; i++) {
             ClusterNode node = new ClusterNode(folder.resolve("node-" + (i + 1)), environment, "--drives", "1");

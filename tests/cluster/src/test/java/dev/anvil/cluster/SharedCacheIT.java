@@ -1,6 +1,5 @@
 package dev.anvil.cluster;
 
-import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.testkit.FreePorts;
@@ -8,6 +7,7 @@ import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -49,7 +49,8 @@ class SharedCacheIT {
                 assertThat(admin.getObjectAsBytes(b -> b.bucket(BUCKET).key(key))
                                 .asUtf8String())
                         .isEqualTo(key);
-                TooSlow.assertAtMost("A put and a get", Duration.ofNanos(System.nanoTime() - began), Duration.ofSeconds(5));
+                TooSlow.assertAtMost(
+                        "A put and a get", Duration.ofNanos(System.nanoTime() - began), Duration.ofSeconds(5));
             }
             revoked(suite, "without-redis");
             redis = RedisProcess.start(port);
@@ -80,7 +81,8 @@ class SharedCacheIT {
                     .succeeded();
             long disabled = System.nanoTime();
             while (isServed(app)) {
-                TooSlow.assertAtMost("The revocation", Duration.ofNanos(System.nanoTime() - disabled), Duration.ofSeconds(2));
+                TooSlow.assertAtMost(
+                        "The revocation", Duration.ofNanos(System.nanoTime() - disabled), Duration.ofSeconds(2));
             }
         }
     }

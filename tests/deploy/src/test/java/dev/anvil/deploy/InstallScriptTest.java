@@ -1,8 +1,5 @@
 package dev.anvil.deploy;
 
-import java.util.List;
-import java.util.HashMap;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -15,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -157,9 +155,10 @@ class InstallScriptTest {
 
     /** @param version empty for the newest one */
     private Run install(String version) throws IOException, InterruptedException {
-        Path script = Files.writeString(folder.resolve("install.sh"), Files.readString(SCRIPT).replace("@RELEASES@", publishedAt));
-ProcessBuilder builder = new ProcessBuilder("sh", script.toString()).redirectErrorStream(true);
-builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
+        Path script = Files.writeString(
+                folder.resolve("install.sh"), Files.readString(SCRIPT).replace("@RELEASES@", publishedAt));
+        ProcessBuilder builder = new ProcessBuilder("sh", script.toString()).redirectErrorStream(true);
+        builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
         builder.environment().put("HOME", folder.resolve("home").toString());
         builder.environment()
                 .put("ANVIL_RELEASES", "http://127.0.0.1:" + server.getAddress().getPort());

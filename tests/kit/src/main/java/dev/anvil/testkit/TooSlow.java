@@ -39,6 +39,7 @@ public final class TooSlow extends AssertionError {
     /** The timeouts of the JDK, Awaitility and the AWS SDK have no common type, so their names decide. */
     public static boolean caused(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(cause -> cause instanceof TooSlow || cause.getClass().getName().endsWith("TimeoutException"));
+                .anyMatch(cause ->
+                        cause instanceof TooSlow || cause.getClass().getName().endsWith("TimeoutException"));
     }
 }

@@ -1,12 +1,12 @@
 package dev.anvil.runtime.credential;
 
-import java.security.GeneralSecurityException;
-import javax.crypto.spec.PBEKeySpec;
-import javax.crypto.SecretKeyFactory;
-import java.util.regex.Pattern;
 import dev.anvil.model.crypto.Hashes;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.regex.Pattern;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
 
 /**
  * The secret that all processes of a cluster share. Requests contain only signatures that were made with it. It is

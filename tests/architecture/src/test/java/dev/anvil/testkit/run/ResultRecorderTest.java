@@ -1,7 +1,5 @@
 package dev.anvil.testkit.run;
 
-import java.time.Duration;
-import dev.anvil.testkit.TooSlow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
@@ -10,8 +8,10 @@ import dev.anvil.testkit.Level;
 import dev.anvil.testkit.LevelFilter;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,7 +35,9 @@ class ResultRecorderTest {
                 .containsExactlyInAnyOrder(
                         "Examples#failsOnce [1] 1 PASSED",
                         "Examples#failsOnce [2] 2 FAILED",
-                        "Examples#isLate FAILED", "Examples#hurriesAndIsLate FAILED, may be repeated", "Examples#hurriesAndIsWrong FAILED",
+                        "Examples#isLate FAILED",
+                        "Examples#hurriesAndIsLate FAILED, may be repeated",
+                        "Examples#hurriesAndIsWrong FAILED",
                         "Examples#needsATool SKIPPED");
     }
 
@@ -75,7 +77,9 @@ class ResultRecorderTest {
 
         @Test
         @TimingSensitive("an example")
-        void hurriesAndIsLate() { isLate(); }
+        void hurriesAndIsLate() {
+            isLate();
+        }
 
         @Test
         @TimingSensitive("an example")

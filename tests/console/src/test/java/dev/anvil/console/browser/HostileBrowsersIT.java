@@ -1,6 +1,5 @@
 package dev.anvil.console.browser;
 
-import dev.anvil.testkit.TooSlow;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

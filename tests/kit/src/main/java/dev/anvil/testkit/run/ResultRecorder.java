@@ -1,11 +1,11 @@
 package dev.anvil.testkit.run;
 
-import dev.anvil.testkit.TooSlow;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import dev.anvil.testkit.run.Result.Outcome;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -57,11 +57,17 @@ public final class ResultRecorder implements TestExecutionListener {
                 }
             }
             case ABORTED ->
-                write(test, Outcome.SKIPPED, false, cause.map(Throwable::getMessage).orElse(""));
+                write(
+                        test,
+                        Outcome.SKIPPED,
+                        false,
+                        cause.map(Throwable::getMessage).orElse(""));
             case FAILED ->
                 write(
                         test,
-                        Outcome.FAILED, test.getTags().contains(TestTag.create(TimingSensitive.TAG)) && cause.filter(TooSlow::caused).isPresent(),
+                        Outcome.FAILED,
+                        test.getTags().contains(TestTag.create(TimingSensitive.TAG))
+                                && cause.filter(TooSlow::caused).isPresent(),
                         cause.map(ResultRecorder::stackTrace).orElse(""));
         }
     }
@@ -72,12 +78,8 @@ public final class ResultRecorder implements TestExecutionListener {
         }
         boolean isInvocation =
                 test.getUniqueIdObject().getLastSegment().getValue().startsWith("#");
-        Result result = new Result(
-                nameOf(test),
-                isInvocation ? test.getDisplayName() : "",
-                outcome,
-mayBeRepeated,
-                detail);
+        Result result =
+                new Result(nameOf(test), isInvocation ? test.getDisplayName() : "", outcome, mayBeRepeated, detail);
         try {
             Path file = Files.createDirectories(folder.get())
                     .resolve("jvm-" + ProcessHandle.current().pid());

@@ -144,7 +144,7 @@ final class TestCommand {
                 "--no-transfer-progress",
                 "-Dorg.slf4j.simpleLogger.showDateTime=true",
                 "-Dcyclonedx.skip=true",
-"-Danvil.warnings=-XepDisableAllWarnings",
+                "-Danvil.warnings=-XepDisableAllWarnings",
                 // A failed test does not stop the other modules. The results decide.
                 "-Dmaven.test.failure.ignore=true",
                 "-D" + Result.FOLDER + "=" + folder,
