@@ -1,8 +1,8 @@
 /*
  * A library for LD_PRELOAD that injects I/O faults. The environment variable ANVIL_TEST_FAULTS names a file with lines of the
  * form "KIND MILLIS PREFIX". A fault applies to every file whose path starts with the prefix. KIND is read-error or write-error
- * (EIO), write-full (ENOSPC), read-delay or write-delay. The file is read before every call, so faults can change while the
- * process runs.
+ * (EIO), write-full (ENOSPC), read-delay, write-delay or space-delay (queries of the free space). The file is read before every
+ * call, so faults can change while the process runs.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/statvfs.h>
 #include <sys/syscall.h>
 #include <sys/types.h>
 #include <sys/uio.h>
@@ -29,8 +30,8 @@ static int faults_text(char *text, size_t size) {
     return 1;
 }
 
-/* Returns the error that the call must fail with, or 0. Sleeps if a delay is set. */
-static int fault(int fd, const char *doing) {
+/* Returns the error that the call must fail with, or 0. Sleeps if a delay is set. The call concerns the folder, or else fd. */
+static int fault(int fd, const char *folder, const char *doing) {
     char text[4096];
     int before = errno;
     if (!faults_text(text, sizeof text)) {
@@ -39,7 +40,7 @@ static int fault(int fd, const char *doing) {
     }
     char link[64], path[4096];
     snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-    ssize_t length = readlink(link, path, sizeof path - 1);
+    ssize_t length = folder != NULL ? snprintf(path, sizeof path, "%.4000s/", folder) : readlink(link, path, sizeof path - 1);
     errno = before;
     if (length <= 0) return 0;
     path[length] = 0;
@@ -69,7 +70,7 @@ static int fault(int fd, const char *doing) {
     if (real == NULL) real = (__typeof__(&name)) dlsym(RTLD_NEXT, #name)
 
 #define FAIL_AS(doing) \
-    int error = fault(fd, doing); \
+    int error = fault(fd, NULL, doing); \
     if (error != 0) { \
         errno = error; \
         return -1; \
@@ -115,6 +116,18 @@ ssize_t pwrite64(int fd, const void *from, size_t count, off64_t at) {
     REAL(pwrite64);
     FAIL_AS("write");
     return real(fd, from, count, at);
+}
+
+int statvfs(const char *folder, struct statvfs *to) {
+    REAL(statvfs);
+    fault(-1, folder, "space");
+    return real(folder, to);
+}
+
+int statvfs64(const char *folder, struct statvfs64 *to) {
+    REAL(statvfs64);
+    fault(-1, folder, "space");
+    return real(folder, to);
 }
 
 int fsync(int fd) {

@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param writeTimeout how long a drive may block a write before its shard is abandoned
  * @param sealTimeout how long a drive may take to make a shard durable
  * @param stragglerTimeout how much longer than the write quorum the remaining drives may take; missing shards are
- * repaired later
+ * repaired later. Also how much longer than the first drive the quorum may take before spare drives are used
  * @param readTimeout how long a read may wait for its next stripe if no other shard can help
  * @param downTimeout the same for drives that membership considers down; they are still tried, because membership may
  * be wrong

@@ -73,7 +73,7 @@ public final class BlobWriter {
                 count += body.readNBytes(data, count, stripeBytes - count);
             }
             // If so, the array contains the whole body, and the write can be repeated.
-            boolean singleStripe = count < stripeBytes;
+            boolean repeatable = attempt == 0 && count < stripeBytes;
             int length = count;
             RedundancyScheme chosen = count <= context.settings().smallBytes() ? scheme.asCopies() : scheme;
             InProgressBlobWrite write = new InProgressBlobWrite(context, blob, chosen, drives, attempt);
@@ -84,11 +84,11 @@ public final class BlobWriter {
                     count = body.readNBytes(data, 0, stripeBytes);
                     write.writeStripe(data, count, count < stripeBytes);
                 }
-                return write.finish();
+                return write.finish(repeatable);
             } catch (TooFewDrivesException e) {
                 List<DriveId> remainingDrives = write.drivesWithoutFailure();
                 RedundancyScheme smallerScheme = scheme.forAvailableDrives(remainingDrives.size());
-                if (attempt > 0 || !singleStripe || smallerScheme.equals(scheme)) {
+                if (!repeatable || smallerScheme.equals(scheme)) {
                     throw e;
                 }
                 context.statistics().add(Event.NARROW_WRITE, 1);

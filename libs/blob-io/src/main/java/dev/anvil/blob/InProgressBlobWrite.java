@@ -1,5 +1,7 @@
 package dev.anvil.blob;
 
+import java.util.stream.Stream;
+import java.time.Duration;
 import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.erasure.ErasureCoder;
 import dev.anvil.erasure.UnitBuffer;
@@ -26,8 +28,14 @@ import java.util.Set;
  * <p>A shard is <em>open</em> after its first unit, then <em>sealing</em>, then <em>sealed</em>; or it has
  * <em>failed</em>. While the first stripe is in memory, a failed shard is restarted on the next spare drive. Later it
  * remains failed, and the write continues as long as the quorum can be reached.
+ *
+ * <p>A drive that hangs accepts a small shard and never answers. If such drives keep a blob of one stripe from its
+ * quorum, their shards are also sent to spare drives, and the first one that is sealed counts (a hedged request).
  */
 final class InProgressBlobWrite implements AutoCloseable {
+    /** Added to the numbers of the attempts of hedges, so that their ids differ from those of both writes of a blob. */
+    private static final int HEDGE_ATTEMPTS = 2 * RetryableShardWrite.MAX_ATTEMPTS;
+
     private final BlobIoComponents context;
     private final BlobId blob;
     private final RedundancyScheme scheme;
@@ -39,6 +47,8 @@ final class InProgressBlobWrite implements AutoCloseable {
 
     private final ErasureCoder coder;
     private final List<RetryableShardWrite> slots = new ArrayList<>();
+    private final List<RetryableShardWrite> hedges = new ArrayList<>();
+    private final int firstAttempt;
     private final Deque<DriveId> spares = new ArrayDeque<>();
     private final SingleConsumerQueue<RetryableShardWrite> settled = new SingleConsumerQueue<>();
     private final List<String> failures = new ArrayList<>();
@@ -62,6 +72,7 @@ final class InProgressBlobWrite implements AutoCloseable {
             slots.add(new RetryableShardWrite(context, blob, slot, firstAttempt, settled));
         }
         this.drives = drives;
+this.firstAttempt = firstAttempt;
         List<DriveId> unreachable = new ArrayList<>();
         for (DriveId drive : drives) {
             (context.drives().isLikelyReachable(drive) ? spares : unreachable).add(drive);
@@ -171,25 +182,27 @@ final class InProgressBlobWrite implements AutoCloseable {
         slot.fail();
     }
 
-    /** Waits until the write quorum of shards is durable, and for a limited time for the others. */
-    BlobLayout finish() {
-        long deadline = System.nanoTime() + context.settings().sealTimeout().toNanos();
-        boolean quorum = false;
+    /**
+     * Waits until the write quorum of shards is durable, and for a limited time for the others.
+     *
+     * @param repeatable whether the caller can write the blob again with a smaller scheme
+     */
+    BlobLayout finish(boolean repeatable) {
+        BlobIoSettings settings = context.settings();
+        long deadline = System.nanoTime() + settings.sealTimeout().toNanos();
+        int quorum = scheme.writeQuorum();
         try {
-            while (slots.stream().anyMatch(RetryableShardWrite::isSealing)) {
-                RetryableShardWrite slot = settled.poll(deadline - System.nanoTime());
-                if (slot == null) {
-                    break;
+            // While no drive has answered, all may be overloaded, and further shards would make that worse.
+            if (stripes <= 1
+                    && awaitSealed(1, deadline)
+                    && !awaitSealed(quorum, within(settings.stragglerTimeout(), deadline))) {
+                hedge();
+                if (repeatable && !awaitSealed(quorum, within(settings.openTimeout(), deadline))) {
+                    failIfSmallerSchemeIsAsSafe();
                 }
-                slot.settle().ifPresent(failure -> failedWhileSealing(slot, failure));
-                requireQuorum();
-                if (!quorum && sealedSlots() >= scheme.writeQuorum()) {
-                    quorum = true;
-                    deadline = Math.min(
-                            deadline,
-                            System.nanoTime()
-                                    + context.settings().stragglerTimeout().toNanos());
-                }
+            }
+            if (awaitSealed(quorum, deadline)) {
+                var _ = awaitSealed(slots.size(), within(settings.stragglerTimeout(), deadline));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -200,6 +213,64 @@ final class InProgressBlobWrite implements AutoCloseable {
             throw tooFewDrives(sealedSlots());
         }
         return layout();
+    }
+
+    private static long within(Duration timeout, long deadline) {
+        long now = System.nanoTime();
+        return now + Math.min(timeout.toNanos(), deadline - now);
+    }
+
+    /** Returns false if the deadline passes first, or if no more answers are expected. */
+    private boolean awaitSealed(int count, long deadline) throws InterruptedException {
+        while (sealedSlots() < count) {
+            RetryableShardWrite slot = slots.stream().anyMatch(RetryableShardWrite::isSealing)
+                    ? settled.poll(deadline - System.nanoTime())
+                    : null;
+            if (slot == null) {
+                return false;
+            }
+            slot.settle().ifPresent(failure -> failedWhileSealing(slot, failure));
+            promoteHedges();
+            requireQuorum();
+        }
+        return true;
+    }
+
+    private void hedge() {
+        for (RetryableShardWrite slot : slots) {
+            if (slot.isSealing()) {
+                RetryableShardWrite hedge =
+                        new RetryableShardWrite(context, blob, slot.index(), firstAttempt + HEDGE_ATTEMPTS, settled);
+                hedges.add(hedge);
+                start(hedge, stripes == 1);
+            }
+        }
+    }
+
+    /** Exchanges each hedge with the write in its slot if it has come further. */
+    private void promoteHedges() {
+        for (int i = 0; i < hedges.size(); i++) {
+            RetryableShardWrite hedge = hedges.get(i);
+            RetryableShardWrite slot = slots.get(hedge.index());
+            if (!slot.isAlive() || (hedge.isSealed() && !slot.isSealed())) {
+                slots.set(hedge.index(), hedge);
+                hedges.set(i, slot);
+            }
+        }
+    }
+
+    /** Stops waiting for drives that do not answer, if the others can store the blob with as much parity. */
+    private void failIfSmallerSchemeIsAsSafe() {
+        List<DriveId> silent = Stream.concat(slots.stream(), hedges.stream())
+                .filter(RetryableShardWrite::isSealing)
+                .map(slot -> slot.placement().drive())
+                .toList();
+        RedundancyScheme smaller = scheme.forAvailableDrives(drivesWithoutFailure().size() - silent.size());
+        if (!smaller.equals(scheme) && smaller.parity() >= scheme.parity()) {
+            failedDrives.addAll(silent);
+            failures.add("no response from the drives " + silent);
+            throw tooFewDrives(sealedSlots());
+        }
     }
 
     private void failedWhileSealing(RetryableShardWrite slot, ShardException failure) {
@@ -221,7 +292,11 @@ final class InProgressBlobWrite implements AutoCloseable {
     }
 
     private int sealedSlots() {
-        return (int) slots.stream().filter(RetryableShardWrite::isSealed).count();
+int sealed = 0;
+for (RetryableShardWrite slot : slots) {
+sealed += slot.isSealed() ? 1 : 0;
+}
+return sealed;
     }
 
     private void requireQuorum() {
@@ -252,6 +327,7 @@ final class InProgressBlobWrite implements AutoCloseable {
         for (RetryableShardWrite slot : slots) {
             slot.close(!succeeded);
         }
+hedges.forEach(hedge -> hedge.close(true));
         context.buffers().release(parity);
     }
 }

@@ -50,7 +50,7 @@ final class StripedRewriter implements BlobRewriter {
             ByteBuffer stripe = ByteBuffer.wrap(data, 0, stripeBytes);
             reader.read(blob, ByteRange.whole(blob.length()), bytes -> append(bytes, stripe, data, write), damage);
             write.writeStripe(data, stripe.position(), true);
-            return write.finish();
+            return write.finish(false);
         } catch (TooFewDrivesException e) {
             throw new ShardException(ShardFailure.UNREACHABLE, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {

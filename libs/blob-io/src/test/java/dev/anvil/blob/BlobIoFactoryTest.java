@@ -352,6 +352,21 @@ final class BlobIoFactoryTest extends OnFakeDrives {
         assertThat(drives.openShards()).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, SMALL, 3 * UNIT})
+    void smallBlobIsWrittenWithFullParityWhileTwoDrivesHang(int length) throws IOException {
+        List<DriveId> six = drives.add(6);
+        drives.get(six.get(0)).trouble = Trouble.SILENT;
+        drives.get(six.get(2)).trouble = Trouble.SILENT;
+        byte[] body = bytes(length);
+        BlobLayout blob = write(FOUR_TWO, six, body);
+        assertThat(blob.scheme().parity()).isEqualTo(2);
+        assertThat(blob.missingSlots()).isEmpty();
+        assertThat(read(blob, ByteRange.whole(length))).isEqualTo(body);
+        assertThat(drives.openShards()).isZero();
+        await().until(() -> drives.sealedShards() == blob.scheme().shards());
+    }
+
     @Test
     void driveThatNeverSealsDelaysTheWriteByTheStragglerTimeoutOnly() throws IOException {
         List<DriveId> six = drives.add(6);

@@ -64,7 +64,7 @@ final class DriveMeters implements MeterBinder {
                 .forEach(id -> Gauge.builder(
                                 "anvil.storage.drive.failed", drives, localDrives -> failed(localDrives, id))
                         .tag("drive", id.toString())
-                        .description("1 if the drive is read-only after an I/O error, or cannot be opened")
+                        .description("1 if the drive is read-only after an I/O error, hangs, or cannot be opened")
                         .register(registry));
     }
 

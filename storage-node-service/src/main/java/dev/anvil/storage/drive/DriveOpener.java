@@ -1,5 +1,7 @@
 package dev.anvil.storage.drive;
 
+import java.util.HashMap;
+import java.time.Duration;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.NodeId;
@@ -39,6 +41,8 @@ final class DriveOpener implements AutoCloseable {
 
     /** Reads of shards use the same account. */
     private static final int MAX_PERCENT_FOR_DIRECT_IO = 75;
+
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     private final StorageSettings settings;
     private final MissingMountDetector mounts;
@@ -166,11 +170,24 @@ final class DriveOpener implements AutoCloseable {
         }
     }
 
+    /** Closes each drive on a thread of its own. A drive that hangs is left as a crash would leave it. */
     @Override
     public void close() {
         closed = true;
-        opened.values().forEach(DriveOpener::close);
-        opened.clear();
+        Map<Path, Thread> closing = new HashMap<>();
+        for (Path folder : opened.keySet()) {
+            closing.put(folder, Thread.ofPlatform().daemon().name("close-" + folder.getFileName()).start(() -> close(opened.remove(folder))));
+        }
+        long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
+        try {
+            for (Map.Entry<Path, Thread> drive : closing.entrySet()) {
+                if (!drive.getValue().join(Duration.ofNanos(deadline - System.nanoTime()))) {
+                    LOG.error("Cannot close a drive that hangs; durable data is not affected: {}", drive.getKey());
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static void close(@Nullable List<AutoCloseable> resources) {

@@ -132,7 +132,7 @@ final class DriveReopener {
     private static boolean isBroken(LocalDrive drive) {
         return switch (drive) {
             case LocalDrive.Refused _ -> true;
-            case LocalDrive.Open open -> open.drive().status().failure().isPresent();
+            case LocalDrive.Open open -> open.drive().failure().isPresent();
         };
     }
 

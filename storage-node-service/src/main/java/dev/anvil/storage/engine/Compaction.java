@@ -40,7 +40,7 @@ final class Compaction {
     private final SharedFileSystemSpace space;
     private final RateLimiter rateLimiter;
 
-    /** Limits the rate of copying. Returns false if the drive is being closed. */
+    /** Limits the rate of background work, and notes its progress. Returns false if the drive is being closed. */
     interface RateLimiter {
         boolean pauseAfter(long copiedBytes);
     }
@@ -84,7 +84,7 @@ final class Compaction {
                 throw health.fail("dropping " + segment.name(), e);
             }
             locked(() -> log.forget(segment));
-            dead = nextDeadSegment();
+            dead = rateLimiter.pauseAfter(0) ? nextDeadSegment() : Optional.empty();
         }
     }
 

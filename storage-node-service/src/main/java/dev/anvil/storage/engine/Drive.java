@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.StorageFailure.DriveBusy;
 import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.CatalogueRolledBack;
@@ -55,13 +56,23 @@ public final class Drive implements AutoCloseable {
     private final ScrubSettings scrubSettings;
     private final Scrub scrub;
     private final DriveIoExecutor threads;
+    private final StallDetector syncStall;
+    private final StallDetector maintenanceStall;
+
+    /** Guards the files of the superblock, and changes of the two fields that follow. */
+    private final ReentrantLock superblockLock = new ReentrantLock();
+
+    private volatile Superblock superblock;
+    /** Is older than {@link #superblock} while the disk is too full to store that. */
+    private Superblock storedSuperblock;
 
     private final CountDownLatch closing = new CountDownLatch(1);
     private @Nullable Thread syncer;
     private @Nullable Thread maintainer;
     private @Nullable Thread preparer;
     private @Nullable Thread scrubber;
-    private volatile Superblock superblock;
+    private volatile long usableBytes;
+    private volatile long totalBytes;
 
     private Drive(
             DriveDirectory disk,
@@ -76,11 +87,14 @@ public final class Drive implements AutoCloseable {
         this.index = index;
         this.superblocks = new SuperblockStore(disk);
         this.superblock = superblock;
+this.storedSuperblock = superblock;
         this.settings = settings;
         this.clock = clock;
         this.scrubSettings = scrubSettings;
         health = new DriveHealth(superblock.drive() + " (" + disk + ")");
-        threads = new DriveIoExecutor(superblock.drive().toString());
+        threads = new DriveIoExecutor(superblock.drive().toString(), StallDetector.LIMIT);
+syncStall = new StallDetector(clock);
+maintenanceStall = new StallDetector(clock);
         spares = new PreallocatedSegmentPool(disk, settings.segmentBytes(), settings.reserveBytes());
         spares.adopt();
         log = new SegmentLog(disk, superblock.drive(), settings, random, spares);
@@ -89,6 +103,7 @@ public final class Drive implements AutoCloseable {
                 new ShardIndexRecovery(disk, superblock.drive(), log, index, quarantine, readErrors);
         try {
             recovery.run();
+measureSpace();
         } catch (IOException | RuntimeException e) {
             // The node opens a failed drive again and again, and each attempt would leave its files open.
             log.close();
@@ -189,7 +204,7 @@ public final class Drive implements AutoCloseable {
      */
     public void append(ShardId shard, ShardUnitData unit) {
         RecordHeader header = checkedHeader(RecordType.UNIT, shard, unit);
-        runWrite(() -> {
+        writeShard(shard, () -> {
             openShards.append(shard, header, unit.data());
             return true;
         });
@@ -198,7 +213,7 @@ public final class Drive implements AutoCloseable {
     /** Appends the last unit of a shard and seals it in one write. Completes when the shard is durable and readable. */
     public CompletableFuture<Void> appendLast(ShardId shard, ShardUnitData unit, long length) {
         RecordHeader header = checkedHeader(RecordType.LAST_UNIT, shard, unit);
-        return runWrite(() -> openShards.appendLast(shard, length, header, unit.data()));
+        return writeShard(shard, () -> openShards.appendLast(shard, length, header, unit.data()));
     }
 
     /**
@@ -208,15 +223,20 @@ public final class Drive implements AutoCloseable {
      * open then
      */
     public CompletableFuture<Void> seal(ShardId shard, int units, long length) {
-        return runWrite(() -> openShards.seal(shard, units, length));
+        return writeShard(shard, () -> openShards.seal(shard, units, length));
     }
 
-    /** Discards an open shard. */
+    /** Discards an open shard without waiting. If the drive is busy, the next round of maintenance does it. */
     public void abort(ShardId shard) {
-        locked(() -> {
+        if (!lock.tryLock()) {
+            openShards.abandon(shard);
+            return;
+        }
+        try {
             openShards.abort(shard);
-            return true;
-        });
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -224,7 +244,7 @@ public final class Drive implements AutoCloseable {
      * existed. Unknown shards are ignored.
      */
     public CompletableFuture<Integer> delete(Collection<ShardId> shards) {
-        return runWrite(() -> deletion.delete(shards));
+        return runWrite(lock, () -> deletion.delete(shards));
     }
 
     /** The number of units of a sealed shard. */
@@ -281,7 +301,10 @@ public final class Drive implements AutoCloseable {
         requireCatalogue(stamp);
         Superblock current = superblock;
         if (current.catalogue().isEmpty() || stamp.epoch() > current.epoch()) {
-            storeStamp(stamp);
+runWrite(superblockLock, () -> {
+storeStamp(stamp);
+return true;
+});
         }
     }
 
@@ -310,7 +333,7 @@ public final class Drive implements AutoCloseable {
         }
     }
 
-    private synchronized void storeStamp(CatalogueIdAndEpoch stamp) {
+    private void storeStamp(CatalogueIdAndEpoch stamp) {
         Superblock current = superblock;
         requireCatalogue(stamp);
         Superblock next = new Superblock(
@@ -320,11 +343,18 @@ public final class Drive implements AutoCloseable {
                 Math.max(stamp.epoch(), current.epoch()));
         if (!next.equals(current)) {
             health.requireWritable();
+store(next);
+superblock = next;
+}
+    }
+
+    private void store(Superblock next) {
+        if (!next.equals(storedSuperblock)) {
             try {
                 superblocks.write(next);
-                superblock = next;
+                storedSuperblock = next;
             } catch (DiskFullException _) {
-                // A full drive will reject the following writes by itself.
+                // Deletions must continue, since they free the space. Each round of maintenance tries again.
                 return;
             } catch (IOException e) {
                 throw health.fail("writing the superblock", e);
@@ -332,38 +362,43 @@ public final class Drive implements AutoCloseable {
         }
     }
 
-    /** Returns why the drive accepts no writes; empty if it works. */
+    /** Returns why the drive has to be opened again; empty if it works or only hangs. */
     public Optional<StorageFailure> failure() {
         return health.failure();
     }
 
-    /** Takes no lock, so that a hanging drive cannot block the node's heartbeat. */
+    /** Takes no lock and does not use the disk, so that a hanging drive cannot block the node's heartbeat. */
     public DriveStatus status() {
         boolean indexFull = index.size() >= index.maxShards();
-        long usable = 0;
-        long total = 0;
-        try {
-            if (!indexFull) {
-                usable = Math.max(
-                        0, (disk.usableBytes() - settings.reserveBytes()) / disk.driveCount() + spares.bytes());
-            }
-            total = disk.totalBytes();
-        } catch (IOException e) {
-            var _ = health.fail("determining the free space", e);
-        }
         return new DriveStatus(
                 index.size(),
                 openShards.count(),
                 index.bytes(),
                 log.bytes(),
-                usable,
-                total,
+                indexFull ? 0 : usableBytes, totalBytes,
                 records.corruptions(),
                 quarantine.size(),
                 scrub.verifiedBytes(),
                 scrub.finished(),
-                health.failure().map(StorageFailure::message),
+                health.failure().map(StorageFailure::message).or(this::stall),
                 indexFull ? withWarning("it has the maximum of " + index.maxShards() + " shards") : warnings);
+    }
+
+    /** A stall is not a failure: nothing was lost, so the drive works again as soon as its disk answers. */
+    private Optional<String> stall() {
+        return syncStall.isStalled() || maintenanceStall.isStalled()
+                ? Optional.of("the disk has not answered for more than " + StallDetector.LIMIT.toSeconds() + " seconds")
+                : Optional.empty();
+    }
+
+    private void measureSpace() {
+        try {
+            usableBytes =
+                    Math.max(0, (disk.usableBytes() - settings.reserveBytes()) / disk.driveCount() + spares.bytes());
+            totalBytes = disk.totalBytes();
+        } catch (IOException e) {
+            throw health.fail("determining the free space", e);
+        }
     }
 
     private List<String> withWarning(String warning) {
@@ -416,21 +451,43 @@ public final class Drive implements AutoCloseable {
      * segment.
      */
     boolean maintain() {
-        requirePresent();
-        deleteSparesWhenSpaceIsLow();
-        locked(() -> {
+        maintenanceStall.begin();
+        try {
+            maintainSuperblock();
+            deleteSparesWhenSpaceIsLow();
+            expireIdleShards();
+            compaction.dropDeadSegments();
+            measureSpace();
+            return compaction.compactOne();
+        } finally {
+            maintenanceStall.end();
+        }
+    }
+
+    private void expireIdleShards() {
+        lock.lock();
+        try {
             openShards.expireIdle();
-            return true;
-        });
-        compaction.dropDeadSegments();
-        return compaction.compactOne();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void maintainSuperblock() {
+        superblockLock.lock();
+        try {
+            requirePresent();
+            store(superblock);
+        } finally {
+            superblockLock.unlock();
+        }
     }
 
     /**
      * Open files survive the removal of their folder. Without this check, a removed drive would accept writes until the
-     * next restart. Synchronized, because {@link #storeStamp} replaces the files that are read here.
+     * next restart.
      */
-    private synchronized void requirePresent() {
+    private void requirePresent() {
         try {
             Optional<Superblock> found = superblocks.readOrRestore(superblock);
             if (found.isEmpty() || !found.get().drive().equals(superblock.drive())) {
@@ -456,7 +513,9 @@ public final class Drive implements AutoCloseable {
 
     private void syncLoop() {
         while (commits.awaitWork()) {
-            commits.commit();
+syncStall.begin();
+commits.commit();
+syncStall.end();
         }
     }
 
@@ -499,7 +558,10 @@ public final class Drive implements AutoCloseable {
     }
 
     private boolean pauseAfter(long copiedBytes) {
-        return !closesWithin(copiedBytes * TimeUnit.SECONDS.toNanos(1) / settings.compactionBytesPerSecond());
+maintenanceStall.end();
+boolean closes = closesWithin(copiedBytes * TimeUnit.SECONDS.toNanos(1) / settings.compactionBytesPerSecond());
+maintenanceStall.begin();
+return !closes;
     }
 
     private boolean closesWithin(long nanos) {
@@ -525,16 +587,20 @@ public final class Drive implements AutoCloseable {
         }
     }
 
-    private <T> T runWrite(Supplier<T> action) {
-        return threads.write(lock, action);
+    private <T> T writeShard(ShardId shard, Supplier<T> action) {
+        try {
+            return runWrite(lock, action);
+        } catch (DriveBusy e) {
+            abort(shard);
+            throw e;
+        }
     }
 
-    private <T> T locked(Supplier<T> action) {
-        lock.lock();
-        try {
-            return action.get();
-        } finally {
-            lock.unlock();
+    private <T> T runWrite(ReentrantLock required, Supplier<T> action) {
+        Optional<String> stall = stall();
+        if (stall.isPresent()) {
+            throw new DriveBusy("drive " + health.drive() + " hangs: " + stall.get());
         }
+        return threads.write(required, action);
     }
 }

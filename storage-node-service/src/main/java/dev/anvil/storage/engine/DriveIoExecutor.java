@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -28,11 +29,13 @@ final class DriveIoExecutor implements AutoCloseable {
     private static final Semaphore CARRIER_PERMITS = new Semaphore(carriers() - 1);
 
     private final String drive;
+    private final Duration maxLockWait;
     private final ThreadPoolExecutor readers;
     private final ThreadPoolExecutor writers;
 
-    DriveIoExecutor(String drive) {
+    DriveIoExecutor(String drive, Duration maxLockWait) {
         this.drive = drive;
+this.maxLockWait = maxLockWait;
         this.readers = threads(READERS, "read-" + drive);
         this.writers = threads(WRITERS, "write-" + drive);
     }
@@ -57,9 +60,14 @@ final class DriveIoExecutor implements AutoCloseable {
         return callOn(readers, call);
     }
 
-    /** Runs the call while holding the lock, for which a virtual thread waits without a carrier. */
+    /**
+     * Runs the call while holding the lock, for which a virtual thread waits without a carrier.
+     *
+     * @throws StorageFailure.DriveBusy if the lock is not released in time, for example by a write that hangs
+     */
     <T> T write(ReentrantLock lock, Supplier<T> call) {
-        lock.lock();
+        long deadline = System.nanoTime() + maxLockWait.toNanos();
+        acquire(lock, deadline);
         try {
             if (tryStayOnCarrier()) {
                 return callDirectly(call);
@@ -68,13 +76,25 @@ final class DriveIoExecutor implements AutoCloseable {
             lock.unlock();
         }
         return callOn(writers, () -> {
-            lock.lock();
+            acquire(lock, deadline);
             try {
                 return call.get();
             } finally {
                 lock.unlock();
             }
         });
+    }
+
+    private void acquire(ReentrantLock lock, long deadline) {
+        try {
+            if (!lock.tryLock(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                throw new StorageFailure.DriveBusy(
+                        "drive " + drive + " has not completed earlier writes within " + maxLockWait.toMillis() + " ms");
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new StorageFailure.DriveBusy("the wait for drive " + drive + " was interrupted");
+        }
     }
 
     private static boolean tryStayOnCarrier() {

@@ -11,6 +11,7 @@ final class OpenShard {
     private long bytes;
     private Instant lastTouched;
     private boolean sealing;
+    private volatile boolean abandoned;
 
     OpenShard(Instant now) {
         this.lastTouched = now;
@@ -50,8 +51,13 @@ final class OpenShard {
         return sealedBy(units[count - 1]);
     }
 
+    /** Makes the shard count as idle. Needs no lock. */
+    void abandon() {
+        abandoned = true;
+    }
+
     boolean isIdleSince(Instant limit) {
-        return !sealing && lastTouched.isBefore(limit);
+        return !sealing && (abandoned || lastTouched.isBefore(limit));
     }
 
     void forEach(LongConsumer action) {

@@ -32,7 +32,7 @@ final class OpenShards {
     private final ShardIndex index;
     private final DriveSettings settings;
     private final InstantSource clock;
-    /** Concurrent only so that its size can be read without the lock. */
+    /** Concurrent only so that shards can be counted and abandoned without the lock. */
     private final Map<ShardId, OpenShard> open = new ConcurrentHashMap<>();
 
     OpenShards(
@@ -87,6 +87,14 @@ final class OpenShards {
         if (target != null && !target.isSealing()) {
             open.remove(shard);
             target.forEach(log::countDead);
+        }
+    }
+
+    /** Lets the next call of {@link #expireIdle()} abort the shard. Needs no lock. */
+    void abandon(ShardId shard) {
+        OpenShard target = open.get(shard);
+        if (target != null) {
+            target.abandon();
         }
     }
 

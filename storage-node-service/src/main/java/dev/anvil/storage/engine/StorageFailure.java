@@ -55,7 +55,7 @@ public abstract sealed class StorageFailure extends RuntimeException {
         }
     }
 
-    /** Too many shards are open. The writer should use another drive or try again later. */
+    /** The drive is overloaded or hangs. The writer should use another drive or try again later. */
     public static final class DriveBusy extends StorageFailure {
         DriveBusy(String message) {
             super(message);

@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
@@ -74,6 +75,12 @@ public final class SuperblockStore {
             try (DriveFile file = disk.create(nameOf(version + copy))) {
                 file.write(0, superblock.encode());
                 file.sync();
+            } catch (DiskFullException e) {
+                // The write will be repeated, and each attempt would leave its files behind.
+                for (int written = 0; written <= copy; written++) {
+                    disk.delete(nameOf(version + written));
+                }
+                throw e;
             }
         }
         disk.syncDirectory();

@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,12 +28,26 @@ class DriveIoExecutorTest {
     }
 
     @Test
+    void writerIsRefusedIfTheLockIsNotReleased() {
+        ReentrantLock lock = new ReentrantLock();
+        lock.lock();
+        try (DriveIoExecutor hung = new DriveIoExecutor("hung", Duration.ofMillis(10))) {
+            FutureTask<Integer> writer = new FutureTask<>(() -> hung.write(lock, () -> 1));
+            Thread.startVirtualThread(writer);
+            assertThatThrownBy(() -> writer.get(20, TimeUnit.SECONDS))
+                    .hasCauseInstanceOf(StorageFailure.DriveBusy.class);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Test
     void hangingDriveDoesNotBlockOthers() throws Exception {
         AtomicBoolean hanging = new AtomicBoolean(true);
         CountDownLatch begun = new CountDownLatch(1);
         List<Thread> callers = new ArrayList<>();
-        try (DriveIoExecutor hung = new DriveIoExecutor("hung");
-                DriveIoExecutor healthy = new DriveIoExecutor("healthy")) {
+        try (DriveIoExecutor hung = new DriveIoExecutor("hung", StallDetector.LIMIT);
+                DriveIoExecutor healthy = new DriveIoExecutor("healthy", StallDetector.LIMIT)) {
             for (int i = 0; i < CALLERS; i++) {
                 callers.add(Thread.startVirtualThread(() -> {
                     var _ = hung.read(() -> hang(hanging, begun));

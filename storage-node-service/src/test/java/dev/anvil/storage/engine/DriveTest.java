@@ -243,10 +243,30 @@ class DriveTest {
     }
 
     @Test
+    void fullDriveRemembersTheEpochAndStoresItLater() throws IOException {
+        UUID catalogue = new UUID(1, 2);
+        drive.claimFor(new CatalogueIdAndEpoch(catalogue, 4));
+        List<String> files = disk.list();
+        disk.capacity(0);
+
+        drive.requireUpToDate(new CatalogueIdAndEpoch(catalogue, 6));
+        drive.maintain();
+
+        assertThatThrownBy(() -> drive.requireUpToDate(new CatalogueIdAndEpoch(catalogue, 5)))
+                .isInstanceOf(StorageFailure.CatalogueRolledBack.class);
+        assertThat(disk.list()).isEqualTo(files);
+        disk.capacity(1 << 20);
+        drive.maintain();
+        assertThat(new SuperblockStore(disk.afterPowerLoss()).read()).map(Superblock::epoch).hasValue(6L);
+    }
+
+    @Test
     void nearlyFullDriveKeepsNoSpareFiles() throws IOException {
         fill(4);
+drive.maintain();
         long usable = drive.status().usableBytes();
         drive.prepare();
+drive.maintain();
         assertThat(spares()).hasSize(1);
         assertThat(drive.status().usableBytes())
                 .as("spare files count as free space")

@@ -37,6 +37,7 @@ final class FakeDisk implements DriveDirectory {
     private double failureRate;
     private volatile Runnable afterListing = () -> {};
     private Runnable afterWrite = () -> {};
+    private volatile Runnable beforeSizeQuery = () -> {};
     private int opensUntilFailure = Integer.MAX_VALUE;
     private final AtomicInteger openFiles = new AtomicInteger();
 
@@ -60,6 +61,11 @@ final class FakeDisk implements DriveDirectory {
     /** Runs this after each write to a file, before the caller learns that it succeeded. */
     void afterWrite(Runnable action) {
         afterWrite = action;
+    }
+
+    /** Runs this whenever the size of the file system is requested. */
+    void beforeSizeQuery(Runnable action) {
+        beforeSizeQuery = action;
     }
 
     /** Lets this many more files be opened for reading; the next attempt fails. */
@@ -262,6 +268,7 @@ final class FakeDisk implements DriveDirectory {
 
     @Override
     public long totalBytes() {
+beforeSizeQuery.run();
         return capacity;
     }
 

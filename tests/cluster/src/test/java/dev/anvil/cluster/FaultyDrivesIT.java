@@ -305,6 +305,26 @@ class FaultyDrivesIT {
         assertReadable(5, 6);
     }
 
+    @Test
+    @Order(9)
+    void twoHangingDrivesStopNeitherPutsNorTheHeartbeatNorTheShutdown() {
+        files.hang(drives.folder(2));
+        files.hang(drives.folder(5));
+
+        Latencies puts = Latencies.of(40, 40, call -> OBJECTS.put(s3, "beside-hanging-" + call, call % 4 == 0 ? 200_000 : 5_000));
+        assertThat(puts.percentile(0.99)).as("less than the timeout of a seal").isLessThan(Duration.ofSeconds(25));
+        await(DRIVES - 2, "the node reports the drives that hang, and the others stay up");
+        OBJECTS.put(s3, "large-beside-hanging", 1_500_000);
+        OBJECTS.allReadBack(s3, "while two drives hang");
+
+        closeClients();
+        suite.anvil("down").succeeded();
+        assertThat(suite.output()).contains("anvil stopped");
+        files.heal();
+        start();
+        OBJECTS.allReadBack(s3, "after a stop with drives that hung");
+    }
+
     /** Waits until every drive has completed a scrub that started after this call. */
     private static void awaitScrub() {
         long now = System.currentTimeMillis();

@@ -67,6 +67,13 @@ final class FaultyFiles {
         add("read-delay " + delay.toMillis() + " " + folder);
     }
 
+    /** Calls that have begun to hang do not return after {@link #heal()} either. */
+    void hang(Path folder) {
+        for (String call : List.of("write", "space", "read")) {
+            add(call + "-delay " + Duration.ofDays(1).toMillis() + " " + folder);
+        }
+    }
+
     void heal() {
         faults.clear();
         write();
