@@ -54,14 +54,22 @@ end $$;
 drop function if exists forget_shards(uuid, uuid[]);
 
 -- Clears the slots of deleted shards of dead blobs, and forgets a blob with its last shard. p_owners[i] is the blob of
--- p_shards[i]. Returns those of p_blobs that are forgotten.
+-- p_shards[i]. Returns those of p_blobs that are forgotten. Shards that were replaced while such a blob was live are
+-- reclaimed next, so that deleted content does not stay on the drives from which it was moved.
 create or replace function forget_shards(p_blobs uuid[], p_owners uuid[], p_shards uuid[]) returns setof uuid
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
     nothing bytea := decode(repeat('00', 32), 'hex');
+    retired uuid[] := array(select blob_id from blob where retired_from = any (p_blobs));
 begin
     -- In the order of their ids, so that two workers with the same blobs do not deadlock.
-    perform from blob where blob_id = any (p_blobs) order by blob_id for update;
+    perform from blob where blob_id = any (p_blobs || retired) order by blob_id for update;
+    with released as (
+        update blob r set dead_at = (select dead_at from blob where blob_id = r.retired_from), retired_from = null
+        where r.blob_id = any (retired) and r.state = 2 and (select state from blob where blob_id = r.retired_from) = 2
+        returning r.blob_id)
+    insert into outbox (type, subject, due)
+    select task_type('RECLAIM_BLOB'), blob_id::text, clock_timestamp() from released;
     delete from stray_shard s
     where s.shard_id = any (p_shards)
         and exists (select from blob b where b.blob_id = s.blob_id and b.blob_id = any (p_blobs) and b.state = 2);
@@ -182,9 +190,9 @@ begin
     -- A shard that is anywhere in the new placement is never retired.
     select string_agg(case when position(slot in merged) > 0 then nothing else slot end, '' order by at) into retired
     from generate_series(0, length(known.placement) - 32, 32) as at, substr(known.placement, at + 1, 32) as slot;
-    insert into blob (blob_id, length, born, dead_at, refs, unit_bytes, data, parity, state, placement)
+    insert into blob (blob_id, length, born, dead_at, refs, unit_bytes, data, parity, state, placement, retired_from)
     values (p_retired, known.length, clock_timestamp(), due - p_reclaim_delay, 0, known.unit_bytes, known.data,
-        known.parity, 2, retired);
+        known.parity, 2, retired, p_blob);
     -- The ids of these shards are not derived from p_retired. Without these rows, the sweep would delete them early, and
     -- count them as signs of a catalogue that lost rows.
     insert into stray_shard (shard_id, drive_id, blob_id)

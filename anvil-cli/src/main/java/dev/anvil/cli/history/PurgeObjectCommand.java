@@ -1,5 +1,7 @@
 package dev.anvil.cli.history;
 
+import org.jspecify.annotations.Nullable;
+import java.time.Instant;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
@@ -32,7 +34,7 @@ public final class PurgeObjectCommand implements Callable<Integer> {
             description = "The object, which may be deleted already.")
     private ObjectReference object = new ObjectReference("", "");
 
-    private record Purged(String bucket, String key, long versions, List<String> remainingBranches) {}
+    private record Purged(String bucket, String key, long versions, List<String> remainingBranches, @Nullable Instant wipedBy) {}
 
     @Override
     public Integer call() {
@@ -44,11 +46,11 @@ public final class PurgeObjectCommand implements Callable<Integer> {
                             + object.key() + "'. Check its spelling; a prefix is not sufficient");
         }
         int status = history.show(
-                new Purged(object.bucket(), object.key(), result.versions(), remaining),
+                new Purged(object.bucket(), object.key(), result.versions(), remaining, result.wipedBy()),
                 () -> result.versions() == 0
                         ? "nothing was purged: neither bucket " + object.bucket() + " nor its history has this key"
                         : "purged " + object + ": " + HumanReadableText.count(result.versions(), "version")
-                                + " deleted for good");
+                                + " deleted for good\n" + describeWipe(result.wipedBy()));
         if (!remaining.isEmpty()) {
             throw new ClientFailure("branches still have another object with this key, which may be an edited copy."
                     + " To purge it as well:"
@@ -57,5 +59,16 @@ public final class PurgeObjectCommand implements Callable<Integer> {
                             .collect(Collectors.joining()));
         }
         return status;
+    }
+
+    private String describeWipe(@Nullable Instant wipedBy) {
+        if (wipedBy == null) {
+            return "Its bytes stay on the drives while the deletion of shards is halted. An administrator finds the reason with: "
+                    + history.command("admin", "sweep", "status");
+        }
+        return "Its bytes leave the drives by " + HumanReadableText.localTime(wipedBy)
+                + ", unless a copy under another key shares them.\n"
+                + "A drive that is away follows after its return. Shards that a repair or an interrupted write has left\n"
+                + "follow with the sweep, by default within four days.";
     }
 }

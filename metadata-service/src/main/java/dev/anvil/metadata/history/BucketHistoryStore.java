@@ -1,5 +1,7 @@
 package dev.anvil.metadata.history;
 
+import dev.anvil.model.WipeSchedule;
+import java.util.Optional;
 import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
@@ -119,6 +121,13 @@ public final class BucketHistoryStore {
                 bucket.value(),
                 key.value(),
                 MAX_REPORTED_BRANCHES);
+    }
+
+    /** Returns by when content that is purged now has left the drives; empty while no shards may be deleted. */
+    public Optional<Instant> wipeDeadline() {
+        return database.statement(jdbc -> jdbc.sql("select now() from catalogue where halted_at is null")
+                .query((row, _) -> SqlValues.instant(row, "now").plus(reclaimDelay).plus(WipeSchedule.DEADLINE))
+                .optional());
     }
 
     /** Deletes all current and earlier versions of a key for good, and returns their number. */

@@ -150,7 +150,7 @@ final class HistoryProtoConverter {
         return Duration.ofSeconds(message.getSeconds());
     }
 
-    private static Timestamp message(Instant time) {
+    static Timestamp message(Instant time) {
         return Timestamp.newBuilder()
                 .setSeconds(time.getEpochSecond())
                 .setNanos(time.getNano())

@@ -50,6 +50,7 @@ public final class Drive implements AutoCloseable {
     private final RecordReader records;
     private final ShardReader reader;
     private final Compaction compaction;
+    private final Wiper wiper;
     private final List<String> warnings;
     private final CorruptShardSet quarantine = new CorruptShardSet();
     private final InstantSource clock;
@@ -99,8 +100,9 @@ maintenanceStall = new StallDetector(clock);
         spares.adopt();
         log = new SegmentLog(disk, superblock.drive(), settings, random, spares);
         ReadErrorClassifier readErrors = new ReadErrorClassifier(disk, health, clock);
+WipeCheckpoint wiped = new WipeCheckpoint(disk);
         ShardIndexRecovery recovery =
-                new ShardIndexRecovery(disk, superblock.drive(), log, index, quarantine, readErrors);
+                new ShardIndexRecovery(disk, superblock.drive(), log, index, quarantine, readErrors, wiped);
         try {
             recovery.run();
 measureSpace();
@@ -114,7 +116,7 @@ measureSpace();
         RecordAppender appender = new RecordAppender(log, commits, health, disk, settings.reserveBytes());
         openShards = new OpenShards(log, appender, commits, index, settings, clock);
         deletion = new ShardDeleter(log, appender, commits, index, openShards, quarantine);
-        records = new RecordReader(health, readErrors, quarantine);
+        records = new RecordReader(index, health, readErrors, quarantine);
         reader = new ShardReader(log, index, health, records);
         scrub = new Scrub(disk, index, reader, quarantine, scrubSettings, clock);
         compaction = new Compaction(
@@ -130,6 +132,7 @@ measureSpace();
                 new CompactionThreshold(disk, settings),
                 disk.space(),
                 this::pauseAfter);
+wiper = new Wiper(disk, log, spares, wiped, readErrors, lock, clock, this::pauseAfter);
     }
 
     /** Opens the drive and starts its threads for syncs, maintenance, file preparation and scrubbing. */
@@ -169,8 +172,8 @@ measureSpace();
     }
 
     /**
-     * For simulations, which call {@link #commit()}, {@link #maintain()}, {@link #prepare()} and {@link #scrub()}
-     * themselves.
+     * For simulations, which call {@link #commit()}, {@link #maintain()}, {@link #wipe()}, {@link #prepare()} and
+     * {@link #scrub()} themselves.
      */
     static Drive openWithoutThreads(
             DriveDirectory disk,
@@ -379,7 +382,7 @@ superblock = next;
                 records.corruptions(),
                 quarantine.size(),
                 scrub.verifiedBytes(),
-                scrub.finished(),
+                scrub.finished(), wiper.wipedUntil(),
                 health.failure().map(StorageFailure::message).or(this::stall),
                 indexFull ? withWarning("it has the maximum of " + index.maxShards() + " shards") : warnings);
     }
@@ -464,6 +467,22 @@ superblock = next;
         }
     }
 
+    /** Overwrites dead records for about as long as the compaction of a segment takes. Returns whether more are due. */
+    boolean wipe() {
+        health.requireWritable();
+        maintenanceStall.begin();
+        try {
+            return wiper.step(settings.segmentBytes());
+        } catch (DiskFullException _) {
+            // There is no space for a footer or the checkpoint. Both are tried again.
+            return false;
+        } catch (IOException e) {
+            throw health.fail("wiping deleted shards", e);
+        } finally {
+            maintenanceStall.end();
+        }
+    }
+
     private void expireIdleShards() {
         lock.lock();
         try {
@@ -521,13 +540,15 @@ syncStall.end();
 
     private void maintenanceLoop() {
         while (!closesWithin(settings.maintenanceInterval().toNanos()) && !health.isFailed()) {
-            try {
-                boolean more = maintain();
-                while (more && closing.getCount() > 0) {
+            boolean more = true;
+            while (more && closing.getCount() > 0) {
+                try {
                     more = maintain();
+                } catch (DriveFull _) {
+                    // Tried again in the next round.
+                    more = false;
                 }
-            } catch (DriveFull _) {
-                // Tried again in the next round.
+                more |= wipe();
             }
         }
     }

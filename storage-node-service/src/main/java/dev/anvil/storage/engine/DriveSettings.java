@@ -17,7 +17,7 @@ import java.time.Duration;
  * @param openShardLimit how long a shard may stay open without a new unit
  * @param compactAtDeadRatio dead share of a full segment from which it is compacted while the drive has enough free
  * space; see {@link CompactionThreshold}
- * @param compactionBytesPerSecond rate limit of compaction
+ * @param compactionBytesPerSecond rate limit of compaction and wiping together
  * @param maintenanceInterval pause between rounds of maintenance
  */
 public record DriveSettings(

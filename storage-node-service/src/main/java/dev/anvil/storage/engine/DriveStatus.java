@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param quarantined corrupt shards that are not deleted yet
  * @param scrubbedBytes bytes verified by the scrubber since the drive was opened
  * @param scrubbed end of the last complete scrub; the epoch if there was none
+ * @param wipedUntil shards that were deleted before this time have left the files; the epoch if that is not known yet
  * @param failure why the drive accepts no writes; empty if it works
  * @param warnings what could not be read when the drive was opened, and why it is full although it has free space
  */
@@ -27,7 +28,7 @@ public record DriveStatus(
         long corruptions,
         int quarantined,
         long scrubbedBytes,
-        Instant scrubbed,
+        Instant scrubbed, Instant wipedUntil,
         Optional<String> failure,
         List<String> warnings) {
     public DriveStatus {

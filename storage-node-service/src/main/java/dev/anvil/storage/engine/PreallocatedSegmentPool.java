@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import java.util.List;
 import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
@@ -28,7 +29,11 @@ final class PreallocatedSegmentPool {
     /** Spare files are kept only while there is free space for at least this many segments. */
     private static final int MIN_FREE_SEGMENTS = 16;
 
-    private record Spare(String name, long bytes) {}
+    /** @param used whether the file may contain records of an earlier segment */
+    private record Spare(String name, long bytes, boolean used) {}
+
+    /** A spare file that has become a segment, and whether it may contain records of an earlier one. */
+    record TakenFile(DriveFile file, boolean used) {}
 
     private final DriveDirectory disk;
     private final long fileBytes;
@@ -54,7 +59,7 @@ final class PreallocatedSegmentPool {
             if (number > 0) {
                 reserveNumber(number);
                 try (DriveFile file = disk.open(name)) {
-                    add(new Spare(name, file.size()));
+                    add(new Spare(name, file.size(), true));
                 }
             }
         }
@@ -65,7 +70,7 @@ final class PreallocatedSegmentPool {
      * {@link DriveDirectory#syncDirectory()}. Returns null if there is no spare file.
      */
     @Nullable
-    DriveFile renameTo(String name, ByteBuffer beginning) throws IOException {
+    TakenFile renameTo(String name, ByteBuffer beginning) throws IOException {
         Spare spare = take();
         if (spare == null) {
             return null;
@@ -76,9 +81,11 @@ final class PreallocatedSegmentPool {
             // Synced before the rename, so that a file with the name of a segment always starts with a valid header.
             file.sync();
             disk.rename(spare.name, name);
-            return file;
+            return new TakenFile(file, spare.used);
         } catch (IOException e) {
             file.close();
+            // Otherwise the file would stay with its content, unknown to this pool.
+            disk.delete(spare.name);
             throw e;
         }
     }
@@ -90,7 +97,7 @@ final class PreallocatedSegmentPool {
 
     /** Keeps a file that has no readers any more. When this method returns, the removal of its old name is durable. */
     void keep(String name, long bytes) throws IOException {
-        Spare spare = new Spare(nextName(), bytes);
+        Spare spare = new Spare(nextName(), bytes, true);
         disk.rename(name, spare.name);
         disk.syncDirectory();
         // The file must not be offered earlier: after a power failure it could have its old name again.
@@ -102,7 +109,7 @@ final class PreallocatedSegmentPool {
      * a commit of the journal, so it is for large records, which need few syncs.
      */
     boolean allocate() throws IOException {
-        Spare spare = new Spare(nextName(), fileBytes);
+        Spare spare = new Spare(nextName(), fileBytes, false);
         boolean allocated = canKeepMore() && disk.allocate(spare.name, spare.bytes);
         if (allocated) {
             add(spare);
@@ -130,7 +137,7 @@ final class PreallocatedSegmentPool {
     void prepareRequested() throws IOException {
         if (isRequested()) {
             if (canKeepMore()) {
-                prepare(new Spare(nextName(), fileBytes));
+                prepare(new Spare(nextName(), fileBytes, false));
             }
             clearRequest();
         }
@@ -144,6 +151,20 @@ final class PreallocatedSegmentPool {
                 disk.delete(spare.name);
             }
         }
+    }
+
+    /** Durably deletes the spare files that may contain records. */
+    void deleteUsed() throws IOException {
+        for (Spare spare : takeUsed()) {
+            disk.delete(spare.name);
+        }
+        disk.syncDirectory();
+    }
+
+    private synchronized List<Spare> takeUsed() {
+        List<Spare> used = ready.stream().filter(Spare::used).toList();
+        ready.removeAll(used);
+        return used;
     }
 
     /** Returns the space that spare files occupy, which counts as free. */

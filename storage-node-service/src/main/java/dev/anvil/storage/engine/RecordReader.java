@@ -19,13 +19,15 @@ import java.util.concurrent.atomic.LongAdder;
  * reconstructed elsewhere. Needs no lock.
  */
 final class RecordReader {
+    private final ShardIndex index;
     private final DriveHealth health;
     private final ReadErrorClassifier readErrors;
     private final CorruptShardSet quarantine;
     private final LongAdder corruptions = new LongAdder();
 
-    RecordReader(DriveHealth health, ReadErrorClassifier readErrors, CorruptShardSet quarantine) {
-        this.health = health;
+    RecordReader(ShardIndex index, DriveHealth health, ReadErrorClassifier readErrors, CorruptShardSet quarantine) {
+        this.index = index;
+this.health = health;
         this.readErrors = readErrors;
         this.quarantine = quarantine;
     }
@@ -47,10 +49,17 @@ final class RecordReader {
     }
 
     ShardCorrupt corrupt(Segment segment, RecordLocation location, ShardId shard, String what) {
+if (isCurrent(shard, location)) {
         corruptions.increment();
         segment.markDamaged();
         quarantine.add(shard);
+}
         return new ShardCorrupt(health.drive(), shard, location, what);
+    }
+
+    /** Returns false if the record was moved or deleted. It may then have been wiped, which is no damage. */
+    boolean isCurrent(ShardId shard, RecordLocation location) {
+        return index.find(shard).filter(records -> records.contains(location.pack())).isPresent();
     }
 
     /** Lists the readable records of a full segment, from its footer or else by scanning it. */

@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import java.util.function.LongConsumer;
 import dev.anvil.storage.engine.segment.RecordLocation;
 import dev.anvil.storage.engine.segment.Segment;
 import dev.anvil.storage.engine.segment.SegmentEntry;
@@ -44,6 +45,10 @@ final class RecoveredShard {
         records[sealedUnits] = seal;
         boolean complete = Arrays.stream(records).allMatch(location -> location != 0);
         return complete ? Optional.of(new ShardRecordLocations(length, records)) : Optional.empty();
+    }
+
+    void forEachUnit(LongConsumer action) {
+        Arrays.stream(units).filter(location -> location != 0).forEach(action);
     }
 
     private boolean addUnit(int stripe, long location) {

@@ -1,5 +1,10 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.PreallocatedSegmentPool.TakenFile;
+import dev.anvil.storage.engine.segment.DeadRanges;
+import java.util.SequencedMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import dev.anvil.model.DriveId;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
@@ -37,7 +42,14 @@ final class SegmentLog {
 
     private final Set<Segment> stale = new HashSet<>();
 
+    /** What has died since the last pass of the {@link Wiper} began. */
+    private final Map<Segment, DeadRanges> deadRanges = new LinkedHashMap<>();
+
+    /** What the current pass still has to overwrite. Only the thread that wipes and drops segments uses it. */
+    private final SequencedMap<Segment, DeadRanges> rangesToWipe = new LinkedHashMap<>();
+
     private int lastNumber;
+    private boolean activeFileWasUsed;
     private @Nullable Segment active;
     private SegmentFooter footer = new SegmentFooter();
     private long zeroedUpTo;
@@ -89,6 +101,47 @@ final class SegmentLog {
     /** Counts a record as dead. */
     void countDead(long location) {
         segmentOf(location).addLive(-RecordLocation.sizeOf(location));
+        addDeadRecord(location);
+    }
+
+    /** Lets the next pass of the {@link Wiper} overwrite a record, which must not be needed after a crash either. */
+    void addDeadRecord(long location) {
+        RecordLocation record = RecordLocation.unpack(location);
+        addDeadRange(segmentOf(location), record.offset(), record.offset() + record.size());
+    }
+
+    void addDeadRange(Segment segment, long from, long upTo) {
+        if (from < upTo) {
+            deadRanges.computeIfAbsent(segment, _ -> new DeadRanges()).add(from, upTo);
+        }
+    }
+
+    /**
+     * Hands all dead ranges to a pass of the {@link Wiper}. Returns the number of the first segment that may record a
+     * deletion which this pass does not cover.
+     */
+    int beginWipe() throws IOException {
+        Segment current = active;
+        if (current != null && (activeFileWasUsed || deadRanges.containsKey(current))) {
+            // Only complete segments are overwritten. Completing one also cuts off the earlier content of its file.
+            roll();
+            if (current.end() < settings.segmentBytes() / 4) {
+                // Without compaction, a quiet drive would gain a small file in each pass.
+                markStale(current);
+            }
+        }
+        rangesToWipe.putAll(deadRanges);
+        deadRanges.clear();
+        return segments.values().stream()
+                .filter(segment -> segment == active || segment.hasPendingDeletions())
+                .mapToInt(Segment::number)
+                .min()
+                .orElse(lastNumber + 1);
+    }
+
+    /** Returns the next segment of the current pass with its ranges, or null at the end. Needs no lock. */
+    Map.@Nullable Entry<Segment, DeadRanges> takeRangesToWipe() {
+        return rangesToWipe.pollFirstEntry();
     }
 
     Segment segmentOf(long location) {
@@ -147,7 +200,9 @@ final class SegmentLog {
     void drop(Segment segment) throws IOException {
         segments.remove(segment.number());
         boolean unread = segment.closeUnlessRead();
-        if (unread && !segment.isDamaged() && spares.canKeepMore()) {
+        // As a spare file, the segment would escape the current pass.
+        boolean mustBeWiped = rangesToWipe.remove(segment) != null;
+        if (unread && !mustBeWiped && !segment.isDamaged() && spares.canKeepMore()) {
             spares.keep(segment.name(), segment.end());
         } else {
             disk.delete(segment.name());
@@ -158,6 +213,7 @@ final class SegmentLog {
     /** Called with the lock after the file is removed. No deletion record has to be kept for this segment any more. */
     void forget(Segment segment) {
         stale.remove(segment);
+deadRanges.remove(segment);
         segments.values().forEach(other -> other.segmentsWithDeletedShards().remove(segment.number()));
     }
 
@@ -205,13 +261,14 @@ final class SegmentLog {
     }
 
     private DriveFile newFile(String name, ByteBuffer beginning, int firstRecordSize) throws IOException {
-        DriveFile spare = spares.renameTo(name, beginning);
-        zeroedUpTo = spare == null ? RecordHeader.SIZE : spare.size();
+        TakenFile spare = spares.renameTo(name, beginning);
+        zeroedUpTo = spare == null ? RecordHeader.SIZE : spare.file().size();
         boolean large = firstRecordSize > Math.min(SMALL_RECORD, settings.segmentBytes() / 32);
         if (spare == null && large && spares.allocate()) {
             spare = spares.renameTo(name, beginning);
         }
-        DriveFile file = spare != null ? spare : disk.create(name);
+activeFileWasUsed = spare != null && spare.used();
+DriveFile file = spare != null ? spare.file() : disk.create(name);
         try {
             if (spare == null) {
                 file.write(0, beginning);

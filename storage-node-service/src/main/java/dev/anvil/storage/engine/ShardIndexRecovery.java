@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rebuilds the index from the segments at start, newest record first. A deletion is therefore found before the records
- * that it deletes, and the first copy of a record is the one that counts.
+ * that it deletes, and the first copy of a record is the one that counts. Everything else that may still have content is
+ * left to the {@link Wiper}.
  */
 final class ShardIndexRecovery {
     private final DriveDirectory disk;
@@ -36,6 +37,7 @@ final class ShardIndexRecovery {
     private final ShardIndex index;
     private final CorruptShardSet quarantine;
     private final ReadErrorClassifier readErrors;
+    private final WipeCheckpoint wiped;
 
     private final Map<ShardId, Segment> deletedIn = new HashMap<>();
     private final Map<ShardId, RecoveredShard> found = new HashMap<>();
@@ -52,16 +54,19 @@ final class ShardIndexRecovery {
             SegmentLog log,
             ShardIndex index,
             CorruptShardSet quarantine,
-            ReadErrorClassifier readErrors) {
+            ReadErrorClassifier readErrors, WipeCheckpoint wiped) {
         this.disk = disk;
         this.drive = drive;
         this.log = log;
         this.index = index;
         this.quarantine = quarantine;
         this.readErrors = readErrors;
+this.wiped = wiped;
     }
 
     void run() throws IOException {
+// The last segments may have been dropped. With their numbers, new deletions would count as wiped.
+log.reserveNumber(wiped.segment() - 1);
         List<Integer> numbers = disk.list().stream()
                 .map(Segment::numberOf)
                 .filter(number -> number > 0)
@@ -75,7 +80,10 @@ final class ShardIndexRecovery {
             Optional<ShardRecordLocations> records = parts.records();
             if (records.isPresent()) {
                 add(shard, records.get());
-            } else if (parts.isSealed()) {
+return;
+}
+parts.forEachUnit(log::addDeadRecord);
+if (parts.isSealed()) {
                 if (unfinished != null && parts.isSealedIn(unfinished.segment())) {
                     // The write order on the drive is undefined, and this shard was never acknowledged.
                     incomplete.add(shard);
@@ -197,8 +205,19 @@ final class ShardIndexRecovery {
             return scan(segment, isLast);
         }
         // The footer does not count as dead space.
-        segment.endAt(listed.isEmpty() ? RecordHeader.SIZE : listed.getLast().end());
+        segment.endAt(segment.file().size() - SegmentFooter.recordSize(listed.size()));
+        addGaps(segment, listed);
         return listed;
+    }
+
+    /** The bytes between the known records belong to torn or damaged ones, or to an earlier use of the file. */
+    private void addGaps(Segment segment, List<SegmentEntry> entries) {
+        long end = RecordHeader.SIZE;
+        for (SegmentEntry entry : entries) {
+            log.addDeadRange(segment, end, entry.offset());
+            end = entry.end();
+        }
+        log.addDeadRange(segment, end, segment.end());
     }
 
     private List<SegmentEntry> scan(Segment segment, boolean isLast) throws IOException {
@@ -224,6 +243,9 @@ final class ShardIndexRecovery {
         if (fullyReadable && scan.brokenBytes() > 0) {
             warnings.add(segment.name() + " has " + scan.brokenBytes() + " unrecognized bytes between records");
         }
+if (fullyReadable) {
+addGaps(segment, scan.entries());
+}
         return scan.entries();
     }
 
@@ -236,23 +258,31 @@ final class ShardIndexRecovery {
                 segment.addDeletion();
             } else if (deletionSegment != null) {
                 deletionSegment.addSegmentWithDeletedShards(segment.number());
+if (deletionSegment.number() >= wiped.segment()) {
+log.addDeadRange(segment, entry.offset(), entry.end());
+}
             } else if (entry.type() == RecordType.LAST_UNIT && entry.number() == 0) {
                 collectSingle(segment, shard, entry);
             } else if (!found.computeIfAbsent(shard, _ -> new RecoveredShard()).add(entry, segment)) {
-                log.markStale(segment);
+                addOlderCopy(segment, entry);
             }
         }
     }
 
     private void collectSingle(Segment segment, ShardId shard, SegmentEntry entry) {
         if (index.contains(shard)) {
-            log.markStale(segment);
+            addOlderCopy(segment, entry);
         } else {
             add(
                     shard,
                     ShardRecordLocations.ofSingle(
                             entry.total(), entry.locationIn(segment).pack()));
         }
+    }
+
+    private void addOlderCopy(Segment segment, SegmentEntry entry) {
+        log.markStale(segment);
+        log.addDeadRange(segment, entry.offset(), entry.end());
     }
 
     private void add(ShardId shard, ShardRecordLocations records) {

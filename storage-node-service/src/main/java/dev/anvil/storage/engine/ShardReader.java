@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.ShardNotFound;
 import dev.anvil.storage.engine.StorageFailure.ShardRefused;
@@ -40,9 +41,15 @@ final class ShardReader {
             RecordLocation location = where.unit(stripe);
             Segment segment = log.find(location.segment());
             if (segment != null && segment.acquire()) {
-                return readAndRelease(segment, location, shard, stripe, buffers);
+                try {
+return readAndRelease(segment, location, shard, stripe, buffers);
+} catch (ShardCorrupt e) {
+if (records.isCurrent(shard, location)) {
+throw e;
+}
+}
             }
-            // Compaction has moved the record and dropped its segment. The index contains the new location already.
+            // The record was moved or deleted, and then dropped or wiped. The index reflects that already.
         }
         throw new IllegalStateException("shard " + shard + " refers to a missing segment");
     }

@@ -13,9 +13,9 @@
  * <ul>
  * <li>An acknowledged seal or deletion survives kill -9 and power failures. An operation that was not acknowledged has
  * either full effect or none.
- * <li>Acknowledged data is never overwritten. The file of a dead segment is reused with another name and another salt
- * after the removal of its old name is durable. A segment is complete on the drive before the next one takes its first
- * record.
+ * <li>Acknowledged records are overwritten only after their deletion or their copy is durable. The file of a dead
+ * segment is reused with another name and another salt after the removal of its old name is durable. A segment is
+ * complete on the drive before the next one takes its first record.
  * <li>Every byte that is returned was verified by its checksum.
  * <li>If there are several copies of a unit (compaction copies before it deletes), the last one in log order counts.
  * <li>The record of a deletion is kept as long as any segment contains a record of that shard, live or dead.

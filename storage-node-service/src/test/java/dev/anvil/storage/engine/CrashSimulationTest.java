@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.model.WipeSchedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.NodeId;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Writes, seals, deletes, compacts and loses power, thousands of times. Afterwards an acknowledged shard is complete, a
  * deleted one does not exist, and any other shard is either complete or does not exist.
+ * After a pass of the wiper, no file has the content of a shard that does not exist.
  */
 @RunsIn({Level.CI, Level.MODELS})
 class CrashSimulationTest {
@@ -114,19 +116,25 @@ class CrashSimulationTest {
                 }
             }
             if (flips == 0) {
+checkWiped();
                 deleteEverything();
             }
         }
 
         private void step() {
             try {
-                switch (random.nextInt(13)) {
+                switch (random.nextInt(15)) {
                     case 0, 1, 2, 3 -> write();
                     case 4 -> writeWithoutSeal();
                     case 5, 6 -> delete();
                     case 7, 8, 9 -> drive.commit();
                     case 10 -> now = now.plusSeconds(random.nextInt(20));
                     case 11 -> drive.prepare();
+case 12 -> drive.wipe();
+case 13 -> {
+now = now.plus(WipeSchedule.INTERVAL);
+drive.wipe();
+}
                     default -> drive.maintain();
                 }
             } catch (StorageFailure e) {
@@ -284,6 +292,23 @@ class CrashSimulationTest {
 
         private Shard shardOf(ShardId id) {
             return Objects.requireNonNull(written.get(id));
+        }
+
+        private void checkWiped() throws IOException {
+            while (drive.wipe()) {
+                if (random.nextInt(4) == 0) {
+                    drive.maintain();
+                }
+            }
+            assertThat(drive.status().wipedUntil()).isEqualTo(now);
+            disk = disk.afterPowerLoss();
+            String content = disk.allContent();
+            assertThat(fates.keySet())
+                    .filteredOn(id -> fates.get(id) == Fate.DELETED && shardOf(id).occursIn(content))
+                    .as("deleted shards whose content is in a file")
+                    .isEmpty();
+            drive = open();
+            check();
         }
 
         private void deleteEverything() {

@@ -1,5 +1,7 @@
 package dev.anvil.storage.engine;
 
+import java.util.stream.Collectors;
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.storage.engine.disk.DiskFullException;
@@ -38,6 +40,7 @@ final class FakeDisk implements DriveDirectory {
     private volatile Runnable afterListing = () -> {};
     private Runnable afterWrite = () -> {};
     private volatile Runnable beforeSizeQuery = () -> {};
+    private long writtenBytes;
     private int opensUntilFailure = Integer.MAX_VALUE;
     private final AtomicInteger openFiles = new AtomicInteger();
 
@@ -134,6 +137,15 @@ final class FakeDisk implements DriveDirectory {
     byte[] content(String name) {
         FakeFile file = file(name);
         return Arrays.copyOf(file.cached.content, file.cached.length);
+    }
+
+    /** Returns the content of all files with one character for each byte, to search in. */
+    String allContent() {
+        return names().stream().map(name -> new String(content(name), StandardCharsets.ISO_8859_1)).collect(Collectors.joining());
+    }
+
+    long writtenBytes() {
+        return writtenBytes;
     }
 
     long segmentBytes() {
@@ -385,6 +397,9 @@ beforeSizeQuery.run();
         @Override
         public synchronized void write(long position, ByteBuffer... buffers) throws IOException {
             disk.maybeFail("write");
+            if (badSectors.contains(position / SECTOR)) {
+                throw new IOException("Input/output error");
+            }
             int at = (int) position;
             for (ByteBuffer buffer : buffers) {
                 byte[] bytes = new byte[buffer.remaining()];
@@ -394,6 +409,7 @@ beforeSizeQuery.run();
                 }
                 change(new Change(at, bytes));
                 at += bytes.length;
+disk.writtenBytes += bytes.length;
             }
             disk.afterWrite.run();
         }

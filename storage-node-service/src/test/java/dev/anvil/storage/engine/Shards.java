@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import java.nio.charset.StandardCharsets;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.TimeOrderedUuid;
 import java.nio.ByteBuffer;
@@ -19,6 +20,16 @@ final class Shards {
     }
 
     record Shard(ShardId id, List<byte[]> units) {
+        /** Returns whether the beginning or the end of a unit occurs in {@link FakeDisk#allContent()}. */
+        boolean occursIn(String content) {
+            int sample = 12;
+            return units.stream()
+                    .filter(unit -> unit.length >= sample)
+                    .map(unit -> new String(unit, StandardCharsets.ISO_8859_1))
+                    .anyMatch(unit -> content.contains(unit.substring(0, sample))
+                            || content.contains(unit.substring(unit.length() - sample)));
+        }
+
         long length() {
             return units.stream().mapToLong(unit -> unit.length).sum();
         }

@@ -1,5 +1,10 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Tool;
+import dev.anvil.client.TaskCounts;
+import software.amazon.awssdk.core.sync.RequestBody;
+import java.util.stream.IntStream;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.client.CatalogueVerificationResult;
@@ -303,6 +308,43 @@ class FaultyDrivesIT {
         awaitScrub();
         awaitRepairs();
         assertReadable(5, 6);
+    }
+
+    /** A drive begins to wipe when it is opened, so the restart saves the wait for the next pass. */
+    @Test
+    @Order(8)
+    void purgedContentLeavesTheFilesOfAllDrivesAlsoOfOneThatWasAway() {
+        String marker = "content that must be purged";
+        for (int repeats : List.of(1, 10_000)) {
+            s3.putObject(put -> put.bucket("kept").key("personal"), RequestBody.fromString(marker.repeat(repeats)));
+            OBJECTS.put(s3, "beside-personal-" + repeats, 5 << 20);
+        }
+        int away = IntStream.rangeClosed(1, DRIVES).filter(drive -> contains(drive, marker.repeat(2))).findFirst().orElseThrow();
+        drives.pull(away);
+        await(DRIVES - 1, "the drive is known to be away");
+
+        assertThat(server.history().purge("kept", "personal").wipedBy())
+                .isBetween(Instant.now(), Instant.now().plus(Duration.ofMinutes(61)));
+
+        Waiting.until("the deletion waits for the drive", REPAIRED, FaultyDrivesIT::isReclaiming);
+        drives.putBack(away);
+        await(DRIVES, "the drive is back");
+        Waiting.until("the shards are deleted", REPAIRED.multipliedBy(3), () -> !isReclaiming());
+        assertThat(IntStream.rangeClosed(1, DRIVES)).anyMatch(drive -> contains(drive, marker));
+        closeClients();
+        suite.kill();
+        start();
+        Waiting.until("no file has the content", REPAIRED, () -> IntStream.rangeClosed(1, DRIVES).noneMatch(drive -> contains(drive, marker)));
+        OBJECTS.allReadBack(s3, "after their neighbour was wiped");
+    }
+
+    private static boolean isReclaiming() {
+        TaskCounts tasks = server.administration().countTasks();
+return tasks.outbox() + tasks.count("reclaim-blob", "pending") + tasks.count("reclaim-blob", "running") > 0;
+    }
+
+    private static boolean contains(int drive, String text) {
+        return new Tool(folder, Map.of()).run("grep", "-rqF", text, drives.folder(drive).toString()).status() == 0;
     }
 
     @Test

@@ -42,13 +42,18 @@ public final class SegmentFooter {
         return count == MAX_ENTRIES;
     }
 
+    /** Returns the size on the drive of a footer with this many entries. */
+    public static int recordSize(int entries) {
+        return RecordHeader.recordSize(entries * ENTRY_SIZE + TRAILER_SIZE);
+    }
+
     /** Completes the segment: syncs its records and then appends the footer. */
     public void writeTo(Segment segment) throws IOException {
         // The listed records are trusted without reading them, so they must be on the drive before the footer is.
         segment.file().sync();
         long offset = segment.end();
         // The trailer must be at the end of the file, so the payload is padded before it.
-        int size = RecordHeader.recordSize(count * ENTRY_SIZE + TRAILER_SIZE);
+        int size = recordSize(count);
         ByteBuffer payload = ByteBuffer.allocate(size - RecordHeader.SIZE);
         payload.asLongBuffer().put(entries, 0, count * LONGS_PER_ENTRY);
         payload.putLong(payload.limit() - TRAILER_SIZE, offset);
@@ -90,7 +95,7 @@ public final class SegmentFooter {
         if (trailer.getLong(Long.BYTES) != TRAILER_MAGIC
                 || offset < RecordHeader.SIZE
                 || size - offset < RecordHeader.SIZE
-                || size - offset > RecordHeader.recordSize(MAX_ENTRIES * ENTRY_SIZE + TRAILER_SIZE)) {
+                || size - offset > recordSize(MAX_ENTRIES)) {
             return null;
         }
         ByteBuffer record = ByteBuffer.allocate((int) (size - offset));

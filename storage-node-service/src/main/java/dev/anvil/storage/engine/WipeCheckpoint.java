@@ -1,0 +1,38 @@
+package dev.anvil.storage.engine;
+
+import dev.anvil.storage.engine.disk.DriveDirectory;
+import java.io.IOException;
+
+/**
+ * The number of the first segment that may record the deletion of a shard that is not wiped yet. It is stored as the name
+ * of an empty file. If it is outdated or lost, the drive wipes some records again.
+ */
+final class WipeCheckpoint {
+    private static final String PREFIX = "wiped-";
+
+    private final DriveDirectory disk;
+    private int segment;
+
+    WipeCheckpoint(DriveDirectory disk) throws IOException {
+        this.disk = disk;
+        segment = disk.list().stream()
+                .filter(name -> name.startsWith(PREFIX) && name.matches(PREFIX + "[1-9]\\d{0,7}"))
+                .mapToInt(name -> Integer.parseInt(name.substring(PREFIX.length())))
+                .max()
+                .orElse(0);
+    }
+
+    int segment() {
+        return segment;
+    }
+
+    void advanceTo(int next) throws IOException {
+        if (next <= segment) {
+            return;
+        }
+        disk.create(PREFIX + next).close();
+        disk.delete(PREFIX + segment);
+        segment = next;
+        disk.syncDirectory();
+    }
+}

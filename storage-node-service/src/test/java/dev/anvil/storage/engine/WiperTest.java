@@ -1,0 +1,160 @@
+package dev.anvil.storage.engine;
+
+import dev.anvil.storage.engine.segment.Segment;
+import dev.anvil.model.WipeSchedule;
+import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.time.Duration;
+import java.nio.ByteBuffer;
+import java.util.List;
+import dev.anvil.storage.engine.Shards.Shard;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class WiperTest {
+    private static final DriveSettings SETTINGS = new DriveSettings(
+            64 << 10, 4 << 10, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofSeconds(1));
+
+    private final DriveOnFakeDisk on;
+
+    WiperTest() throws IOException {
+        on = new DriveOnFakeDisk(SETTINGS);
+    }
+
+    @Test
+    void deletedShardsLeaveTheFilesAndTheirNeighboursStay() throws IOException {
+        Shard inFullSegment = on.sealed(1_000, 1_000);
+        List<Shard> kept = fill(25);
+        Shard inActiveSegment = on.sealed(1_000);
+        on.delete(List.of(inFullSegment, inActiveSegment));
+        on.drive.maintain();
+        assertThat(List.of(inFullSegment, inActiveSegment)).allMatch(this::isInAFile);
+
+        pass();
+
+        assertThat(List.of(inFullSegment, inActiveSegment)).noneMatch(this::isInAFile);
+        assertThat(on.drive.status().wipedUntil()).isEqualTo(on.now);
+        on.restart();
+        on.assertReadable(kept);
+        assertThat(on.drive.status().warnings()).isEmpty();
+    }
+
+    @Test
+    void copiesThatCompactionLeftInSpareAndReusedFilesAreWiped() {
+        List<Shard> others = new ArrayList<>(fill(14));
+        Shard first = on.sealed(1_000);
+        others.addAll(fill(15));
+        Shard second = on.sealed(1_000);
+        others.addAll(fill(3));
+        fill(3);
+        on.delete(others);
+        on.drive.maintain();
+        on.drive.maintain();
+        List<Shard> kept = fill(12);
+        assertThat(on.disk.list()).as("one of two files is reused").filteredOn(name -> name.startsWith("spare-")).hasSize(1);
+        on.delete(List.of(first, second));
+
+        pass();
+
+        assertThat(List.of(first, second)).noneMatch(this::isInAFile);
+        assertThat(others).noneMatch(this::isInAFile);
+        on.assertReadable(kept);
+    }
+
+    @Test
+    void deletionCostsOneWriteOfItsSizeAlsoAcrossRestarts() throws IOException {
+        Shard deleted = fill(20).get(5);
+        on.delete(List.of(deleted));
+        on.restart();
+        long before = on.disk.writtenBytes();
+
+        pass();
+        pass();
+        on.restart();
+        pass();
+
+        assertThat(isInAFile(deleted)).isFalse();
+        assertThat(on.disk.writtenBytes() - before).isEqualTo(4_096);
+    }
+
+    @Test
+    void deletionsDoNotBringThePassForward() {
+        Shard deleted = fill(20).get(5);
+        pass();
+        on.delete(List.of(deleted));
+        on.drive.wipe();
+        assertThat(isInAFile(deleted)).isTrue();
+    }
+
+    @Test
+    void deletionOnADriveThatWasEmptyIsWipedAfterARestart() throws IOException {
+        on.delete(fill(60));
+        on.drive.maintain();
+        pass();
+        on.restart();
+        Shard deleted = fill(10).get(5);
+        on.delete(List.of(deleted));
+        on.restart();
+
+        pass();
+
+        assertThat(isInAFile(deleted)).isFalse();
+    }
+
+    @Test
+    void quietDriveDoesNotGainAFileWithEachPass() {
+        for (int i = 0; i < 10; i++) {
+            on.sealed(1_000);
+            on.delete(List.of(on.sealed(100)));
+            pass();
+            on.drive.maintain();
+        }
+        assertThat(on.disk.list()).filteredOn(name -> Segment.numberOf(name) > 0).hasSize(1);
+    }
+
+    @Test
+    void readOfARecordThatIsWipedMeanwhileReportsNoDamage() {
+        Shard shard = fill(20).get(5);
+        assertThatThrownBy(() -> on.drive.read(shard.id(), 0, size -> {
+                    on.delete(List.of(shard));
+                    pass();
+                    return ByteBuffer.allocate(size);
+                }))
+                .isInstanceOf(StorageFailure.ShardNotFound.class);
+        assertThat(on.drive.corrupt(1)).isEmpty();
+    }
+
+    @Test
+    void segmentThatCannotBeOverwrittenIsCompacted() {
+        Shard deleted = on.sealed(1_000);
+        List<Shard> kept = fill(20);
+        on.delete(List.of(deleted));
+        on.disk.damageSector(Segment.nameOf(1), 128);
+
+        pass();
+        assertThat(on.drive.status().wipedUntil()).isBefore(on.now);
+        on.drive.maintain();
+
+        assertThat(isInAFile(deleted)).isFalse();
+        assertThat(on.drive.failure()).isEmpty();
+        on.assertReadable(kept);
+    }
+
+    /** Writes records of 4 KiB, of which a segment takes 15. */
+    private List<Shard> fill(int count) {
+        return Stream.generate(() -> on.sealed(4_000)).limit(count).toList();
+    }
+
+    private void pass() {
+        on.now = on.now.plus(WipeSchedule.INTERVAL);
+        while (on.drive.wipe()) {
+            // Each call wipes one segment.
+        }
+    }
+
+    private boolean isInAFile(Shard shard) {
+        return shard.occursIn(on.disk.allContent());
+    }
+}
