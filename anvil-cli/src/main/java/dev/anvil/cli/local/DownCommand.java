@@ -1,5 +1,9 @@
 package dev.anvil.cli.local;
 
+import java.util.concurrent.CompletableFuture;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.util.List;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.InstanceLock;
@@ -21,6 +25,9 @@ import picocli.CommandLine.Option;
         description = "Stop an instance on this machine. Running requests are completed first.",
         mixinStandardHelpOptions = true)
 public final class DownCommand implements Callable<Integer> {
+    /** How long the kernel may take to end the threads of a process and release its memory. */
+    private static final int MAX_EXIT_SECONDS = 5;
+
     @Mixin
     private final DataFolderOption data = new DataFolderOption();
 
@@ -49,19 +56,36 @@ public final class DownCommand implements Callable<Integer> {
         }
         ProcessHandle process = found.get();
         boolean _ = process.destroy();
+        CompletableFuture<ProcessHandle> exit = process.onExit();
+        int secondsInKernel = 0;
+        for (long second = 0; second < timeoutSeconds; second++) {
+            try {
+                ProcessHandle ended = exit.get(1, TimeUnit.SECONDS);
+                System.out.println(
+                        (pid.isPresent() ? "stopped" : "stopped the PostgreSQL process of an anvil that was killed")
+                                + " (process " + ended.pid() + ")");
+                return 0;
+            } catch (TimeoutException _) {
+                if (isHeldByKernel(process) && ++secondsInKernel > MAX_EXIT_SECONDS) {
+                    throw new ClientFailure("the instance has stopped, but process " + process.pid()
+                            + " cannot end while the kernel waits for a disk that hangs; `anvil logs` names the drive."
+                            + " It can be started again when that disk answers or is detached");
+                }
+            }
+        }
+        throw new ClientFailure("process " + process.pid() + " is still completing requests after " + timeoutSeconds
+                + " s: wait longer with --timeout, check `anvil logs`, or kill it with `kill -9 " + process.pid()
+                + "` (completed writes are not lost)");
+    }
+
+    /** On Linux, a process that has exited remains with those threads whose I/O cannot be interrupted. */
+    private static boolean isHeldByKernel(ProcessHandle process) {
         try {
-            ProcessHandle ended = process.onExit().get(timeoutSeconds, TimeUnit.SECONDS);
-            System.out.println(
-                    (pid.isPresent() ? "stopped" : "stopped the PostgreSQL process of an anvil that was killed")
-                            + " (process " + ended.pid() + ")");
-            return 0;
-        } catch (TimeoutException e) {
-            throw new ClientFailure(
-                    "process " + process.pid() + " is still completing requests after " + timeoutSeconds
-                            + " s: wait longer with --timeout, check `anvil logs`, or kill it with `kill -9 "
-                            + process.pid()
-                            + "` (completed writes are not lost)",
-                    e);
+            List<String> status = Files.readAllLines(Path.of("/proc", String.valueOf(process.pid()), "status"));
+            return status.contains("State:\tZ (zombie)") && !status.contains("Threads:\t1");
+        } catch (IOException _) {
+            // The process has ended, or this is another operating system.
+            return false;
         }
     }
 }
