@@ -183,7 +183,8 @@ class HistoryCommandsIT {
         undo(anvil("object undelete --recursive undeleted/folder/"));
         assertThat(content("undeleted")).isEqualTo(Map.of("a", "1"));
 
-        assertThat(anvil("object purge undeleted/personal")).contains("1 version deleted for good", "Its bytes leave the drives by ");
+        assertThat(anvil("object purge undeleted/personal"))
+                .contains("1 version deleted for good", "Its bytes leave the drives by ");
         assertThat(refused("object undelete undeleted/personal")).contains("no object undeleted/personal");
 
         delete("undeleted", "a");

@@ -1,14 +1,14 @@
 package dev.anvil.cli.history;
 
-import org.jspecify.annotations.Nullable;
-import java.time.Instant;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.PurgeResult;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -34,7 +34,12 @@ public final class PurgeObjectCommand implements Callable<Integer> {
             description = "The object, which may be deleted already.")
     private ObjectReference object = new ObjectReference("", "");
 
-    private record Purged(String bucket, String key, long versions, List<String> remainingBranches, @Nullable Instant wipedBy) {}
+    private record Purged(
+            String bucket,
+            String key,
+            long versions,
+            List<String> remainingBranches,
+            @Nullable Instant wipedBy) {}
 
     @Override
     public Integer call() {

@@ -1,18 +1,18 @@
 package dev.anvil.cli.local;
 
-import java.util.concurrent.CompletableFuture;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.List;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.client.ClientFailure;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;

@@ -1,7 +1,5 @@
 package dev.anvil.blob;
 
-import java.util.stream.Stream;
-import java.time.Duration;
 import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.erasure.ErasureCoder;
 import dev.anvil.erasure.UnitBuffer;
@@ -10,6 +8,7 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardPlacement;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Writes one blob to its drives. Not thread-safe. The writing thread waits for the slowest drive, which limits the
@@ -72,7 +72,7 @@ final class InProgressBlobWrite implements AutoCloseable {
             slots.add(new RetryableShardWrite(context, blob, slot, firstAttempt, settled));
         }
         this.drives = drives;
-this.firstAttempt = firstAttempt;
+        this.firstAttempt = firstAttempt;
         List<DriveId> unreachable = new ArrayList<>();
         for (DriveId drive : drives) {
             (context.drives().isLikelyReachable(drive) ? spares : unreachable).add(drive);
@@ -265,7 +265,8 @@ this.firstAttempt = firstAttempt;
                 .filter(RetryableShardWrite::isSealing)
                 .map(slot -> slot.placement().drive())
                 .toList();
-        RedundancyScheme smaller = scheme.forAvailableDrives(drivesWithoutFailure().size() - silent.size());
+        RedundancyScheme smaller =
+                scheme.forAvailableDrives(drivesWithoutFailure().size() - silent.size());
         if (!smaller.equals(scheme) && smaller.parity() >= scheme.parity()) {
             failedDrives.addAll(silent);
             failures.add("no response from the drives " + silent);
@@ -292,11 +293,11 @@ this.firstAttempt = firstAttempt;
     }
 
     private int sealedSlots() {
-int sealed = 0;
-for (RetryableShardWrite slot : slots) {
-sealed += slot.isSealed() ? 1 : 0;
-}
-return sealed;
+        int sealed = 0;
+        for (RetryableShardWrite slot : slots) {
+            sealed += slot.isSealed() ? 1 : 0;
+        }
+        return sealed;
     }
 
     private void requireQuorum() {
@@ -327,7 +328,7 @@ return sealed;
         for (RetryableShardWrite slot : slots) {
             slot.close(!succeeded);
         }
-hedges.forEach(hedge -> hedge.close(true));
+        hedges.forEach(hedge -> hedge.close(true));
         context.buffers().release(parity);
     }
 }

@@ -1,7 +1,5 @@
 package dev.anvil.metadata.history;
 
-import dev.anvil.model.WipeSchedule;
-import java.util.Optional;
 import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
@@ -9,6 +7,7 @@ import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.WipeSchedule;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.sql.ResultSet;
@@ -16,6 +15,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -126,7 +126,8 @@ public final class BucketHistoryStore {
     /** Returns by when content that is purged now has left the drives; empty while no shards may be deleted. */
     public Optional<Instant> wipeDeadline() {
         return database.statement(jdbc -> jdbc.sql("select now() from catalogue where halted_at is null")
-                .query((row, _) -> SqlValues.instant(row, "now").plus(reclaimDelay).plus(WipeSchedule.DEADLINE))
+                .query((row, _) ->
+                        SqlValues.instant(row, "now").plus(reclaimDelay).plus(WipeSchedule.DEADLINE))
                 .optional());
     }
 

@@ -226,10 +226,9 @@ final class BucketHistoryService extends UnaryGrpcService {
         long versions = audit.attempt(
                 "object.purge", bucket.name().value(), key.value(), () -> histories.purge(bucket.id(), key));
         List<BucketId> remaining = histories.branchesWithKey(bucket.id(), key);
-PurgeObjectResponse.Builder response = PurgeObjectResponse.newBuilder();
-histories.wipeDeadline().ifPresent(time -> response.setWipedBy(HistoryProtoConverter.message(time)));
-return response
-                .setVersions(versions)
+        PurgeObjectResponse.Builder response = PurgeObjectResponse.newBuilder();
+        histories.wipeDeadline().ifPresent(time -> response.setWipedBy(HistoryProtoConverter.message(time)));
+        return response.setVersions(versions)
                 .addAllRemainingBranches(buckets.find(remaining).stream()
                         .sorted(Comparator.comparingInt(branch -> remaining.indexOf(branch.id())))
                         .map(branch -> branch.name().value())

@@ -89,7 +89,8 @@ class RebalancingIT {
     @Test
     void replacedShardsAreNotKeptForLongerThanTheirBlob() {
         BlobLayout blob = put("k");
-        assertThat(CATALOGUE.blobs.replaceShards(replacements(blob, blob.scheme(), 1, 4), 0, DAY)).isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(replacements(blob, blob.scheme(), 1, 4), 0, DAY))
+                .isTrue();
         BlobId retired = lastRetired().layout().blob();
         BlobLayout moved = layoutOf("k");
         assertThat(forget(moved)).as("a live blob").isFalse();
@@ -99,8 +100,16 @@ class RebalancingIT {
         assertThat(forget(moved)).isTrue();
 
         assertThat(CATALOGUE.blobs.lookUp(List.of(retired)).get(retired))
-                .isInstanceOfSatisfying(BlobStatus.Dead.class, dead -> assertThat(dead.reclaimableIn()).isLessThanOrEqualTo(CATALOGUE.blobs.reclaimDelay()));
-        assertThat(CATALOGUE.jdbc.sql("select count(*) from outbox where subject = ? and due <= now()").param(retired.value().toString()).query(Long.class).single()).isOne();
+                .isInstanceOfSatisfying(
+                        BlobStatus.Dead.class,
+                        dead -> assertThat(dead.reclaimableIn()).isLessThanOrEqualTo(CATALOGUE.blobs.reclaimDelay()));
+        assertThat(CATALOGUE
+                        .jdbc
+                        .sql("select count(*) from outbox where subject = ? and due <= now()")
+                        .param(retired.value().toString())
+                        .query(Long.class)
+                        .single())
+                .isOne();
     }
 
     @Test

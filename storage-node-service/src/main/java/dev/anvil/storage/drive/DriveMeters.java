@@ -59,7 +59,12 @@ final class DriveMeters implements MeterBinder {
                     "anvil.storage.drive.scrubbed.timestamp",
                     "Unix time of the end of the last complete scrub; 0 if there was none",
                     status -> status.scrubbed().getEpochSecond());
-gauge(registry, open, "anvil.storage.drive.wiped.timestamp", "Unix time before which all deleted shards have left the files; 0 if that is not known yet", status -> status.wipedUntil().getEpochSecond());
+            gauge(
+                    registry,
+                    open,
+                    "anvil.storage.drive.wiped.timestamp",
+                    "Unix time before which all deleted shards have left the files; 0 if that is not known yet",
+                    status -> status.wipedUntil().getEpochSecond());
         }
         Stream.concat(drives.open().stream().map(LocalDrive.Open::id), drives.unavailable().keySet().stream())
                 .forEach(id -> Gauge.builder(

@@ -1,7 +1,5 @@
 package dev.anvil.storage.drive;
 
-import java.util.HashMap;
-import java.time.Duration;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.NodeId;
@@ -20,8 +18,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -176,7 +176,12 @@ final class DriveOpener implements AutoCloseable {
         closed = true;
         Map<Path, Thread> closing = new HashMap<>();
         for (Path folder : opened.keySet()) {
-            closing.put(folder, Thread.ofPlatform().daemon().name("close-" + folder.getFileName()).start(() -> close(opened.remove(folder))));
+            closing.put(
+                    folder,
+                    Thread.ofPlatform()
+                            .daemon()
+                            .name("close-" + folder.getFileName())
+                            .start(() -> close(opened.remove(folder))));
         }
         long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
         try {

@@ -1,9 +1,9 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.StorageFailure.DriveBusy;
 import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.CatalogueRolledBack;
+import dev.anvil.storage.engine.StorageFailure.DriveBusy;
 import dev.anvil.storage.engine.StorageFailure.DriveForeign;
 import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.StorageFailure.UnitCorrupt;
@@ -88,24 +88,24 @@ public final class Drive implements AutoCloseable {
         this.index = index;
         this.superblocks = new SuperblockStore(disk);
         this.superblock = superblock;
-this.storedSuperblock = superblock;
+        this.storedSuperblock = superblock;
         this.settings = settings;
         this.clock = clock;
         this.scrubSettings = scrubSettings;
         health = new DriveHealth(superblock.drive() + " (" + disk + ")");
         threads = new DriveIoExecutor(superblock.drive().toString(), StallDetector.LIMIT);
-syncStall = new StallDetector(clock);
-maintenanceStall = new StallDetector(clock);
+        syncStall = new StallDetector(clock);
+        maintenanceStall = new StallDetector(clock);
         spares = new PreallocatedSegmentPool(disk, settings.segmentBytes(), settings.reserveBytes());
         spares.adopt();
         log = new SegmentLog(disk, superblock.drive(), settings, random, spares);
         ReadErrorClassifier readErrors = new ReadErrorClassifier(disk, health, clock);
-WipeCheckpoint wiped = new WipeCheckpoint(disk);
+        WipeCheckpoint wiped = new WipeCheckpoint(disk);
         ShardIndexRecovery recovery =
                 new ShardIndexRecovery(disk, superblock.drive(), log, index, quarantine, readErrors, wiped);
         try {
             recovery.run();
-measureSpace();
+            measureSpace();
         } catch (IOException | RuntimeException e) {
             // The node opens a failed drive again and again, and each attempt would leave its files open.
             log.close();
@@ -132,7 +132,7 @@ measureSpace();
                 new CompactionThreshold(disk, settings),
                 disk.space(),
                 this::pauseAfter);
-wiper = new Wiper(disk, log, spares, wiped, readErrors, lock, clock, this::pauseAfter);
+        wiper = new Wiper(disk, log, spares, wiped, readErrors, lock, clock, this::pauseAfter);
     }
 
     /** Opens the drive and starts its threads for syncs, maintenance, file preparation and scrubbing. */
@@ -304,10 +304,10 @@ wiper = new Wiper(disk, log, spares, wiped, readErrors, lock, clock, this::pause
         requireCatalogue(stamp);
         Superblock current = superblock;
         if (current.catalogue().isEmpty() || stamp.epoch() > current.epoch()) {
-runWrite(superblockLock, () -> {
-storeStamp(stamp);
-return true;
-});
+            runWrite(superblockLock, () -> {
+                storeStamp(stamp);
+                return true;
+            });
         }
     }
 
@@ -346,9 +346,9 @@ return true;
                 Math.max(stamp.epoch(), current.epoch()));
         if (!next.equals(current)) {
             health.requireWritable();
-store(next);
-superblock = next;
-}
+            store(next);
+            superblock = next;
+        }
     }
 
     private void store(Superblock next) {
@@ -378,11 +378,13 @@ superblock = next;
                 openShards.count(),
                 index.bytes(),
                 log.bytes(),
-                indexFull ? 0 : usableBytes, totalBytes,
+                indexFull ? 0 : usableBytes,
+                totalBytes,
                 records.corruptions(),
                 quarantine.size(),
                 scrub.verifiedBytes(),
-                scrub.finished(), wiper.wipedUntil(),
+                scrub.finished(),
+                wiper.wipedUntil(),
                 health.failure().map(StorageFailure::message).or(this::stall),
                 indexFull ? withWarning("it has the maximum of " + index.maxShards() + " shards") : warnings);
     }
@@ -532,9 +534,9 @@ superblock = next;
 
     private void syncLoop() {
         while (commits.awaitWork()) {
-syncStall.begin();
-commits.commit();
-syncStall.end();
+            syncStall.begin();
+            commits.commit();
+            syncStall.end();
         }
     }
 
@@ -579,10 +581,10 @@ syncStall.end();
     }
 
     private boolean pauseAfter(long copiedBytes) {
-maintenanceStall.end();
-boolean closes = closesWithin(copiedBytes * TimeUnit.SECONDS.toNanos(1) / settings.compactionBytesPerSecond());
-maintenanceStall.begin();
-return !closes;
+        maintenanceStall.end();
+        boolean closes = closesWithin(copiedBytes * TimeUnit.SECONDS.toNanos(1) / settings.compactionBytesPerSecond());
+        maintenanceStall.begin();
+        return !closes;
     }
 
     private boolean closesWithin(long nanos) {

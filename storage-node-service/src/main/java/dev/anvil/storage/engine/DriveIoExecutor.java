@@ -35,7 +35,7 @@ final class DriveIoExecutor implements AutoCloseable {
 
     DriveIoExecutor(String drive, Duration maxLockWait) {
         this.drive = drive;
-this.maxLockWait = maxLockWait;
+        this.maxLockWait = maxLockWait;
         this.readers = threads(READERS, "read-" + drive);
         this.writers = threads(WRITERS, "write-" + drive);
     }
@@ -88,8 +88,8 @@ this.maxLockWait = maxLockWait;
     private void acquire(ReentrantLock lock, long deadline) {
         try {
             if (!lock.tryLock(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-                throw new StorageFailure.DriveBusy(
-                        "drive " + drive + " has not completed earlier writes within " + maxLockWait.toMillis() + " ms");
+                throw new StorageFailure.DriveBusy("drive " + drive + " has not completed earlier writes within "
+                        + maxLockWait.toMillis() + " ms");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

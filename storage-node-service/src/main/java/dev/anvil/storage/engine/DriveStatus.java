@@ -28,7 +28,8 @@ public record DriveStatus(
         long corruptions,
         int quarantined,
         long scrubbedBytes,
-        Instant scrubbed, Instant wipedUntil,
+        Instant scrubbed,
+        Instant wipedUntil,
         Optional<String> failure,
         List<String> warnings) {
     public DriveStatus {

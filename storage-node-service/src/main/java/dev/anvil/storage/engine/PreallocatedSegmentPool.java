@@ -1,6 +1,5 @@
 package dev.anvil.storage.engine;
 
-import java.util.List;
 import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**

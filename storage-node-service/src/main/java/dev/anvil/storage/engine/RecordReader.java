@@ -27,7 +27,7 @@ final class RecordReader {
 
     RecordReader(ShardIndex index, DriveHealth health, ReadErrorClassifier readErrors, CorruptShardSet quarantine) {
         this.index = index;
-this.health = health;
+        this.health = health;
         this.readErrors = readErrors;
         this.quarantine = quarantine;
     }
@@ -49,17 +49,19 @@ this.health = health;
     }
 
     ShardCorrupt corrupt(Segment segment, RecordLocation location, ShardId shard, String what) {
-if (isCurrent(shard, location)) {
-        corruptions.increment();
-        segment.markDamaged();
-        quarantine.add(shard);
-}
+        if (isCurrent(shard, location)) {
+            corruptions.increment();
+            segment.markDamaged();
+            quarantine.add(shard);
+        }
         return new ShardCorrupt(health.drive(), shard, location, what);
     }
 
     /** Returns false if the record was moved or deleted. It may then have been wiped, which is no damage. */
     boolean isCurrent(ShardId shard, RecordLocation location) {
-        return index.find(shard).filter(records -> records.contains(location.pack())).isPresent();
+        return index.find(shard)
+                .filter(records -> records.contains(location.pack()))
+                .isPresent();
     }
 
     /** Lists the readable records of a full segment, from its footer or else by scanning it. */

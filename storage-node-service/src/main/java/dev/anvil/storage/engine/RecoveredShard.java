@@ -1,11 +1,11 @@
 package dev.anvil.storage.engine;
 
-import java.util.function.LongConsumer;
 import dev.anvil.storage.engine.segment.RecordLocation;
 import dev.anvil.storage.engine.segment.Segment;
 import dev.anvil.storage.engine.segment.SegmentEntry;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /** The records of a shard that recovery has found so far, from the last to the first. */
 final class RecoveredShard {

@@ -1,14 +1,11 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.PreallocatedSegmentPool.TakenFile;
-import dev.anvil.storage.engine.segment.DeadRanges;
-import java.util.SequencedMap;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import dev.anvil.model.DriveId;
+import dev.anvil.storage.engine.PreallocatedSegmentPool.TakenFile;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.ZeroFiller;
+import dev.anvil.storage.engine.segment.DeadRanges;
 import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.RecordLocation;
 import dev.anvil.storage.engine.segment.RecordType;
@@ -19,6 +16,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -213,7 +213,7 @@ final class SegmentLog {
     /** Called with the lock after the file is removed. No deletion record has to be kept for this segment any more. */
     void forget(Segment segment) {
         stale.remove(segment);
-deadRanges.remove(segment);
+        deadRanges.remove(segment);
         segments.values().forEach(other -> other.segmentsWithDeletedShards().remove(segment.number()));
     }
 
@@ -267,8 +267,8 @@ deadRanges.remove(segment);
         if (spare == null && large && spares.allocate()) {
             spare = spares.renameTo(name, beginning);
         }
-activeFileWasUsed = spare != null && spare.used();
-DriveFile file = spare != null ? spare.file() : disk.create(name);
+        activeFileWasUsed = spare != null && spare.used();
+        DriveFile file = spare != null ? spare.file() : disk.create(name);
         try {
             if (spare == null) {
                 file.write(0, beginning);

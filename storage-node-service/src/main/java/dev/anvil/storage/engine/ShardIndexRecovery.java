@@ -54,19 +54,20 @@ final class ShardIndexRecovery {
             SegmentLog log,
             ShardIndex index,
             CorruptShardSet quarantine,
-            ReadErrorClassifier readErrors, WipeCheckpoint wiped) {
+            ReadErrorClassifier readErrors,
+            WipeCheckpoint wiped) {
         this.disk = disk;
         this.drive = drive;
         this.log = log;
         this.index = index;
         this.quarantine = quarantine;
         this.readErrors = readErrors;
-this.wiped = wiped;
+        this.wiped = wiped;
     }
 
     void run() throws IOException {
-// The last segments may have been dropped. With their numbers, new deletions would count as wiped.
-log.reserveNumber(wiped.segment() - 1);
+        // The last segments may have been dropped. With their numbers, new deletions would count as wiped.
+        log.reserveNumber(wiped.segment() - 1);
         List<Integer> numbers = disk.list().stream()
                 .map(Segment::numberOf)
                 .filter(number -> number > 0)
@@ -80,10 +81,10 @@ log.reserveNumber(wiped.segment() - 1);
             Optional<ShardRecordLocations> records = parts.records();
             if (records.isPresent()) {
                 add(shard, records.get());
-return;
-}
-parts.forEachUnit(log::addDeadRecord);
-if (parts.isSealed()) {
+                return;
+            }
+            parts.forEachUnit(log::addDeadRecord);
+            if (parts.isSealed()) {
                 if (unfinished != null && parts.isSealedIn(unfinished.segment())) {
                     // The write order on the drive is undefined, and this shard was never acknowledged.
                     incomplete.add(shard);
@@ -243,9 +244,9 @@ if (parts.isSealed()) {
         if (fullyReadable && scan.brokenBytes() > 0) {
             warnings.add(segment.name() + " has " + scan.brokenBytes() + " unrecognized bytes between records");
         }
-if (fullyReadable) {
-addGaps(segment, scan.entries());
-}
+        if (fullyReadable) {
+            addGaps(segment, scan.entries());
+        }
         return scan.entries();
     }
 
@@ -258,9 +259,9 @@ addGaps(segment, scan.entries());
                 segment.addDeletion();
             } else if (deletionSegment != null) {
                 deletionSegment.addSegmentWithDeletedShards(segment.number());
-if (deletionSegment.number() >= wiped.segment()) {
-log.addDeadRange(segment, entry.offset(), entry.end());
-}
+                if (deletionSegment.number() >= wiped.segment()) {
+                    log.addDeadRange(segment, entry.offset(), entry.end());
+                }
             } else if (entry.type() == RecordType.LAST_UNIT && entry.number() == 0) {
                 collectSingle(segment, shard, entry);
             } else if (!found.computeIfAbsent(shard, _ -> new RecoveredShard()).add(entry, segment)) {

@@ -1,7 +1,7 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
 import dev.anvil.model.ShardId;
+import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
 import dev.anvil.storage.engine.StorageFailure.ShardNotFound;
 import dev.anvil.storage.engine.StorageFailure.ShardRefused;
 import dev.anvil.storage.engine.segment.ReadBufferAllocator;
@@ -42,12 +42,12 @@ final class ShardReader {
             Segment segment = log.find(location.segment());
             if (segment != null && segment.acquire()) {
                 try {
-return readAndRelease(segment, location, shard, stripe, buffers);
-} catch (ShardCorrupt e) {
-if (records.isCurrent(shard, location)) {
-throw e;
-}
-}
+                    return readAndRelease(segment, location, shard, stripe, buffers);
+                } catch (ShardCorrupt e) {
+                    if (records.isCurrent(shard, location)) {
+                        throw e;
+                    }
+                }
             }
             // The record was moved or deleted, and then dropped or wiped. The index reflects that already.
         }

@@ -1,7 +1,7 @@
 package dev.anvil.storage.engine;
 
-import java.time.InstantSource;
 import java.time.Duration;
+import java.time.InstantSource;
 
 /**
  * Notices that a thread has been waiting for its disk for too long. A disk that hangs returns no error, so the thread

@@ -1,7 +1,7 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
+import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.segment.Segment;

@@ -1,22 +1,19 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.segment.RecordHeader;
-import dev.anvil.storage.engine.segment.DeadRanges.Range;
-import dev.anvil.storage.engine.segment.DeadRanges;
-import dev.anvil.storage.engine.segment.Segment;
-import dev.anvil.storage.engine.disk.DiskFullException;
-import dev.anvil.storage.engine.disk.ZeroFiller;
-import dev.anvil.storage.engine.disk.DriveFile;
-import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.model.WipeSchedule;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.time.InstantSource;
-import java.time.Instant;
-import java.time.Duration;
+import dev.anvil.storage.engine.disk.DiskFullException;
+import dev.anvil.storage.engine.disk.DriveDirectory;
+import dev.anvil.storage.engine.disk.DriveFile;
+import dev.anvil.storage.engine.disk.ZeroFiller;
+import dev.anvil.storage.engine.segment.DeadRanges.Range;
+import dev.anvil.storage.engine.segment.RecordHeader;
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Removes the content of dead records from the files of a drive. Compaction alone would leave it beside live records for
@@ -52,8 +49,15 @@ final class Wiper {
     private int nextCheckpoint;
     private volatile Instant wipedUntil = Instant.EPOCH;
 
-    Wiper(DriveDirectory disk, SegmentLog log, PreallocatedSegmentPool spares, WipeCheckpoint checkpoint,
-            ReadErrorClassifier errors, ReentrantLock lock, InstantSource clock, Compaction.RateLimiter rateLimiter) {
+    Wiper(
+            DriveDirectory disk,
+            SegmentLog log,
+            PreallocatedSegmentPool spares,
+            WipeCheckpoint checkpoint,
+            ReadErrorClassifier errors,
+            ReentrantLock lock,
+            InstantSource clock,
+            Compaction.RateLimiter rateLimiter) {
         this.disk = disk;
         this.log = log;
         this.spares = spares;

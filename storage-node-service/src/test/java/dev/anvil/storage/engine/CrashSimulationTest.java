@@ -1,10 +1,10 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.model.WipeSchedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.WipeSchedule;
 import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -116,7 +116,7 @@ class CrashSimulationTest {
                 }
             }
             if (flips == 0) {
-checkWiped();
+                checkWiped();
                 deleteEverything();
             }
         }
@@ -130,11 +130,11 @@ checkWiped();
                     case 7, 8, 9 -> drive.commit();
                     case 10 -> now = now.plusSeconds(random.nextInt(20));
                     case 11 -> drive.prepare();
-case 12 -> drive.wipe();
-case 13 -> {
-now = now.plus(WipeSchedule.INTERVAL);
-drive.wipe();
-}
+                    case 12 -> drive.wipe();
+                    case 13 -> {
+                        now = now.plus(WipeSchedule.INTERVAL);
+                        drive.wipe();
+                    }
                     default -> drive.maintain();
                 }
             } catch (StorageFailure e) {
@@ -304,7 +304,8 @@ drive.wipe();
             disk = disk.afterPowerLoss();
             String content = disk.allContent();
             assertThat(fates.keySet())
-                    .filteredOn(id -> fates.get(id) == Fate.DELETED && shardOf(id).occursIn(content))
+                    .filteredOn(
+                            id -> fates.get(id) == Fate.DELETED && shardOf(id).occursIn(content))
                     .as("deleted shards whose content is in a file")
                     .isEmpty();
             drive = open();

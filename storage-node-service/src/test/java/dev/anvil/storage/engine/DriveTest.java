@@ -257,16 +257,18 @@ class DriveTest {
         assertThat(disk.list()).isEqualTo(files);
         disk.capacity(1 << 20);
         drive.maintain();
-        assertThat(new SuperblockStore(disk.afterPowerLoss()).read()).map(Superblock::epoch).hasValue(6L);
+        assertThat(new SuperblockStore(disk.afterPowerLoss()).read())
+                .map(Superblock::epoch)
+                .hasValue(6L);
     }
 
     @Test
     void nearlyFullDriveKeepsNoSpareFiles() throws IOException {
         fill(4);
-drive.maintain();
+        drive.maintain();
         long usable = drive.status().usableBytes();
         drive.prepare();
-drive.maintain();
+        drive.maintain();
         assertThat(spares()).hasSize(1);
         assertThat(drive.status().usableBytes())
                 .as("spare files count as free space")

@@ -1,7 +1,5 @@
 package dev.anvil.storage.engine;
 
-import java.util.stream.Collectors;
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.storage.engine.disk.DiskFullException;
@@ -12,6 +10,7 @@ import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -22,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,7 +141,9 @@ final class FakeDisk implements DriveDirectory {
 
     /** Returns the content of all files with one character for each byte, to search in. */
     String allContent() {
-        return names().stream().map(name -> new String(content(name), StandardCharsets.ISO_8859_1)).collect(Collectors.joining());
+        return names().stream()
+                .map(name -> new String(content(name), StandardCharsets.ISO_8859_1))
+                .collect(Collectors.joining());
     }
 
     long writtenBytes() {
@@ -280,7 +282,7 @@ final class FakeDisk implements DriveDirectory {
 
     @Override
     public long totalBytes() {
-beforeSizeQuery.run();
+        beforeSizeQuery.run();
         return capacity;
     }
 
@@ -409,7 +411,7 @@ beforeSizeQuery.run();
                 }
                 change(new Change(at, bytes));
                 at += bytes.length;
-disk.writtenBytes += bytes.length;
+                disk.writtenBytes += bytes.length;
             }
             disk.afterWrite.run();
         }

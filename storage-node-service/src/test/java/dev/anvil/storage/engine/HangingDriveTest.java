@@ -1,16 +1,17 @@
 package dev.anvil.storage.engine;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Timeout;
-import java.util.concurrent.CompletableFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.anvil.model.ShardId;
-import java.nio.ByteBuffer;
-import java.util.List;
 import dev.anvil.storage.engine.Shards.Shard;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HangingDriveTest {

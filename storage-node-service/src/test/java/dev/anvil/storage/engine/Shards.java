@@ -1,9 +1,9 @@
 package dev.anvil.storage.engine;
 
-import java.nio.charset.StandardCharsets;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.TimeOrderedUuid;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,17 +1,18 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.segment.Segment;
-import dev.anvil.model.WipeSchedule;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.time.Duration;
-import java.nio.ByteBuffer;
-import java.util.List;
-import dev.anvil.storage.engine.Shards.Shard;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.anvil.model.WipeSchedule;
+import dev.anvil.storage.engine.Shards.Shard;
+import dev.anvil.storage.engine.segment.Segment;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 class WiperTest {
     private static final DriveSettings SETTINGS = new DriveSettings(
@@ -53,7 +54,10 @@ class WiperTest {
         on.drive.maintain();
         on.drive.maintain();
         List<Shard> kept = fill(12);
-        assertThat(on.disk.list()).as("one of two files is reused").filteredOn(name -> name.startsWith("spare-")).hasSize(1);
+        assertThat(on.disk.list())
+                .as("one of two files is reused")
+                .filteredOn(name -> name.startsWith("spare-"))
+                .hasSize(1);
         on.delete(List.of(first, second));
 
         pass();
@@ -111,7 +115,9 @@ class WiperTest {
             pass();
             on.drive.maintain();
         }
-        assertThat(on.disk.list()).filteredOn(name -> Segment.numberOf(name) > 0).hasSize(1);
+        assertThat(on.disk.list())
+                .filteredOn(name -> Segment.numberOf(name) > 0)
+                .hasSize(1);
     }
 
     @Test

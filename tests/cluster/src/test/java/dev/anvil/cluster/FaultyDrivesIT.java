@@ -1,19 +1,16 @@
 package dev.anvil.cluster;
 
-import dev.anvil.testkit.Tool;
-import dev.anvil.client.TaskCounts;
-import software.amazon.awssdk.core.sync.RequestBody;
-import java.util.stream.IntStream;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.client.CatalogueVerificationResult;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.TaskCounts;
 import dev.anvil.cluster.peer.DriveStates;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,12 +19,14 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
@@ -319,7 +319,10 @@ class FaultyDrivesIT {
             s3.putObject(put -> put.bucket("kept").key("personal"), RequestBody.fromString(marker.repeat(repeats)));
             OBJECTS.put(s3, "beside-personal-" + repeats, 5 << 20);
         }
-        int away = IntStream.rangeClosed(1, DRIVES).filter(drive -> contains(drive, marker.repeat(2))).findFirst().orElseThrow();
+        int away = IntStream.rangeClosed(1, DRIVES)
+                .filter(drive -> contains(drive, marker.repeat(2)))
+                .findFirst()
+                .orElseThrow();
         drives.pull(away);
         await(DRIVES - 1, "the drive is known to be away");
 
@@ -334,17 +337,23 @@ class FaultyDrivesIT {
         closeClients();
         suite.kill();
         start();
-        Waiting.until("no file has the content", REPAIRED, () -> IntStream.rangeClosed(1, DRIVES).noneMatch(drive -> contains(drive, marker)));
+        Waiting.until(
+                "no file has the content",
+                REPAIRED,
+                () -> IntStream.rangeClosed(1, DRIVES).noneMatch(drive -> contains(drive, marker)));
         OBJECTS.allReadBack(s3, "after their neighbour was wiped");
     }
 
     private static boolean isReclaiming() {
         TaskCounts tasks = server.administration().countTasks();
-return tasks.outbox() + tasks.count("reclaim-blob", "pending") + tasks.count("reclaim-blob", "running") > 0;
+        return tasks.outbox() + tasks.count("reclaim-blob", "pending") + tasks.count("reclaim-blob", "running") > 0;
     }
 
     private static boolean contains(int drive, String text) {
-        return new Tool(folder, Map.of()).run("grep", "-rqF", text, drives.folder(drive).toString()).status() == 0;
+        return new Tool(folder, Map.of())
+                        .run("grep", "-rqF", text, drives.folder(drive).toString())
+                        .status()
+                == 0;
     }
 
     @Test
@@ -353,7 +362,8 @@ return tasks.outbox() + tasks.count("reclaim-blob", "pending") + tasks.count("re
         files.hang(drives.folder(2));
         files.hang(drives.folder(5));
 
-        Latencies puts = Latencies.of(40, 40, call -> OBJECTS.put(s3, "beside-hanging-" + call, call % 4 == 0 ? 200_000 : 5_000));
+        Latencies puts = Latencies.of(
+                40, 40, call -> OBJECTS.put(s3, "beside-hanging-" + call, call % 4 == 0 ? 200_000 : 5_000));
         assertThat(puts.percentile(0.99)).as("less than the timeout of a seal").isLessThan(Duration.ofSeconds(25));
         await(DRIVES - 2, "the node reports the drives that hang, and the others stay up");
         OBJECTS.put(s3, "large-beside-hanging", 1_500_000);

@@ -157,7 +157,10 @@ public final class HistoryServiceClient {
                         .setBucket(bucket)
                         .setKey(key)
                         .build());
-        return new PurgeResult(response.getVersions(), response.getRemainingBranchesList(), TimeProtoConverter.instantIf(response.hasWipedBy(), response.getWipedBy()));
+        return new PurgeResult(
+                response.getVersions(),
+                response.getRemainingBranchesList(),
+                TimeProtoConverter.instantIf(response.hasWipedBy(), response.getWipedBy()));
     }
 
     /** With an empty name, the snapshot is named after the time. */

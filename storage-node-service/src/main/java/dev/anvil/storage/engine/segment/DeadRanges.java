@@ -1,8 +1,8 @@
 package dev.anvil.storage.engine.segment;
 
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Arrays;
+import java.util.List;
 
 /** Parts of a segment that are no longer needed, but still have their content. Takes eight bytes for each. */
 public final class DeadRanges {
