@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rebuilds the index from the segments at start, newest record first. A deletion is therefore found before the records
- * that it deletes, and the first copy of a record is the one that counts. Everything else that may still have content is
- * left to the {@link Wiper}.
+ * that it deletes, and the first copy of a record is the one that counts. Everything else that may still have
+ * content is left to the {@link Wiper}.
  */
 final class ShardIndexRecovery {
     private final DriveDirectory disk;

@@ -4,8 +4,8 @@ import dev.anvil.storage.engine.disk.DriveDirectory;
 import java.io.IOException;
 
 /**
- * The number of the first segment that may record the deletion of a shard that is not wiped yet. It is stored as the name
- * of an empty file. If it is outdated or lost, the drive wipes some records again.
+ * The number of the first segment that may record the deletion of a shard that is not wiped yet. It is stored as the
+ * name of an empty file. If it is outdated or lost, the drive wipes some records again.
  */
 final class WipeCheckpoint {
     private static final String PREFIX = "wiped-";

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Removes the content of dead records from the files of a drive. Compaction alone would leave it beside live records for
- * ever. When a pass is complete, no file contains a record that was dead at its beginning (ADR 35).
+ * Removes the content of dead records from the files of a drive. Compaction alone would leave it beside live records
+ * for ever. When a pass is complete, no file contains a record that was dead at its beginning (ADR 35).
  *
  * <p>A pass overwrites these records with zeros where they are, and removes what reused files contain of their earlier
  * segments. The death of a record is durable before it is overwritten, and footers and deletions are not changed, so a

@@ -2,17 +2,27 @@ package dev.anvil.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.model.WipeSchedule;
 import dev.anvil.storage.engine.Shards.Shard;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.segment.Segment;
+import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class WiperTest {
     private static final DriveSettings SETTINGS = new DriveSettings(
@@ -146,6 +156,31 @@ class WiperTest {
         assertThat(isInAFile(deleted)).isFalse();
         assertThat(on.drive.failure()).isEmpty();
         on.assertReadable(kept);
+    }
+
+    @Test
+    void runningDriveWipesFilesThatItWroteDirectly(@TempDir Path folder) throws IOException {
+        var disk = new FileSystemDriveDirectory(
+                folder, FileSystemDriveDirectory.DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
+        var settings = new DriveSettings(
+                1 << 20, 4 << 10, 1 << 20, 0, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofMillis(10));
+        Superblock superblock = on.drive.superblock();
+        new SuperblockStore(disk).write(superblock);
+        AtomicReference<Instant> now = new AtomicReference<>(on.now);
+        Shards shards = new Shards(Seed.random());
+        List<Shard> written = List.of(shards.shard(300_001), shards.shard(200_001), shards.shard(100_001));
+        try (Drive drive = Drive.open(disk, superblock, settings, ScrubSettings.DEFAULTS, now::get, Seed.random())) {
+            written.forEach(shard -> Shards.write(drive, shard, false).join());
+            drive.delete(List.of(written.get(1).id())).join();
+
+            now.set(on.now.plus(WipeSchedule.INTERVAL));
+            await().until(() -> drive.status().wipedUntil().equals(now.get()));
+
+            String content = Files.readString(folder.resolve(Segment.nameOf(1)), StandardCharsets.ISO_8859_1);
+            assertThat(written).map(shard -> shard.occursIn(content)).containsExactly(true, false, true);
+            drive.scrub();
+            assertThat(drive.corrupt(1)).isEmpty();
+        }
     }
 
     /** Writes records of 4 KiB, of which a segment takes 15. */
