@@ -23,9 +23,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the script with another process instead of the instance. This test answers for it. */
 @Timeout(180)
+@Execution(ExecutionMode.CONCURRENT)
 @RunsIn(Level.CI)
 class HangWatchdogScriptTest {
     private static final String HEALTHY = "HTTP/1.1 200 \r\n\r\n";
