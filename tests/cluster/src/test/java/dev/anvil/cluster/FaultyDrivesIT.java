@@ -10,6 +10,8 @@ import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.net.URI;
@@ -147,6 +149,7 @@ class FaultyDrivesIT {
 
     @Test
     @Order(1)
+    @TimingSensitive("It compares the latencies of two series of reads.")
     void slowDriveDoesNotDelayReads() {
         List<String> keys = keysOf(1 << 20);
         int calls = WHOLE ? 4_000 : 400;
@@ -155,9 +158,10 @@ class FaultyDrivesIT {
         files.delayReads(drives.folder(4), Duration.ofSeconds(2));
         Latencies slow = read(keys, calls);
         System.out.println("all drives well: " + well + "; one answers after 2 s: " + slow);
-        assertThat(slow.percentile(0.99))
-                .as("p99 with a slow drive, beside %s", well)
-                .isLessThanOrEqualTo(longer(well.percentile(0.99).multipliedBy(2), Duration.ofMillis(50)));
+        TooSlow.assertAtMost(
+                "The 99th percentile with a slow drive",
+                slow.percentile(0.99),
+                longer(well.percentile(0.99).multipliedBy(2), Duration.ofMillis(50)));
     }
 
     private static Latencies read(List<String> keys, int calls) {
