@@ -34,20 +34,21 @@ begin
     end if;
 end $$;
 
--- Deletes up to p_limit entries of a bucket, unless its replication was started again. Returns their number. The
--- first entry of each key is deleted last, because the others would wait for it after a new start.
+-- Deletes up to p_limit entries of a bucket, unless its replication was started again. The first entry of each key
+-- is deleted last, because the others would wait for it after a new start. Returns the number of entries that it has
+-- found. One that a gateway updates meanwhile gets another ctid and remains, so the queue is empty only if this is zero.
 create or replace function delete_unreplicated_versions(p_bucket uuid, p_limit integer) returns integer
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
-    deleted integer;
+    page tid[];
 begin
     perform lock_bucket(p_bucket);
-    delete from unreplicated_version where ctid = any (array(
+    page := array(
         select ctid from unreplicated_version
         where bucket_id = p_bucket and not exists (select from replicated_bucket r where r.bucket_id = p_bucket)
-        order by key desc, position desc limit p_limit));
-    get diagnostics deleted = row_count;
-    return deleted;
+        order by key desc, position desc limit p_limit);
+    delete from unreplicated_version where ctid = any (page);
+    return cardinality(page);
 end $$;
 
 drop function if exists add_unreplicated_version(object_version, boolean);

@@ -101,10 +101,10 @@ public final class RegionalDatabase {
      * object, so the caller must not hold a lock or a transaction meanwhile.
      */
     public void deleteUnreplicatedVersions(UUID bucket) {
-        int deleted;
+        int found;
         do {
-            deleted = value(Integer.class, "select delete_unreplicated_versions(?, ?)", bucket, ROWS_PER_BATCH);
-        } while (deleted == ROWS_PER_BATCH);
+            found = value(Integer.class, "select delete_unreplicated_versions(?, ?)", bucket, ROWS_PER_BATCH);
+        } while (found > 0);
     }
 
     private static <T> T retry(Supplier<T> work) {

@@ -103,6 +103,21 @@ final class VersionReplicationQueueIT {
     }
 
     @Test
+    void deletionOfTheQueueIncludesAnEntryThatIsUpdatedMeanwhile() {
+        startReplication();
+        put("a");
+        versions.stopReplication(bucket);
+
+        List<VersionId> remaining = CATALOGUE.overlap(
+                () -> execute("update unreplicated_version set last_error = 'timeout' where bucket_id = ?"), () -> {
+                    versions.deleteQueue(bucket);
+                    return availableVersions();
+                });
+
+        assertThat(remaining).isEmpty();
+    }
+
+    @Test
     void deletionOfTheQueueDoesNotOverlapWithANewStart() {
         startReplication();
         put("a");
