@@ -20,4 +20,15 @@ public record ListingKeyEncoder(boolean encoded) {
     public String encode(String text) {
         return encoded ? UrlEncoding.encodePath(text) : text;
     }
+
+    /** Encodes only a text with a character that XML 1.0 does not allow, not even as a character reference. */
+    String encodeIfInvalidInXml(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char character = text.charAt(i);
+            if ((character < ' ' && "\t\n\r".indexOf(character) < 0) || character >= 0xFFFE) {
+                return encode(text);
+            }
+        }
+        return text;
+    }
 }

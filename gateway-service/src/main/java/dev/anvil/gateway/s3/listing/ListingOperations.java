@@ -60,8 +60,8 @@ final class ListingOperations implements S3OperationProvider {
         ListingXml listing = new ListingXml(xml, text, Map.of());
         xml.openRoot("ListBucketResult")
                 .element("Name", PointInTimeBucket.nameOf(listRequest.bucket()).value())
-                // Version 1 does not encode this element.
-                .element("Prefix", listRequest.prefix())
+                // boto3 always requests the encoding, but does not decode this element in version 1.
+                .element("Prefix", text.encodeIfInvalidInXml(listRequest.prefix()))
                 .element("Marker", text.encode(marker));
         // Without a delimiter clients continue after the last key. A page that read only delete markers has none.
         if (page.more() && (!listRequest.delimiter().isEmpty() || page.entries().isEmpty())) {

@@ -93,6 +93,16 @@ final class ListingTest {
     }
 
     @Test
+    void versionOneEncodesThePrefixOnlyIfXmlCannotContainIt() {
+        String listing = "/photos?encoding-type=url&prefix=";
+        assertThat(gateway.send("GET", listing + "a%20%01").text()).contains("<Prefix>a%20%01</Prefix>");
+        assertThat(gateway.send("GET", listing + "%EF%BF%BF").text()).contains("<Prefix>%EF%BF%BF</Prefix>");
+        assertThat(gateway.send("GET", listing + "a%20b%0A").text())
+                .contains("<Prefix>a b")
+                .doesNotContain("%0A");
+    }
+
+    @Test
     void emptyPageIsTheLast() {
         Reply reply = gateway.send("GET", "/photos?list-type=2&max-keys=0");
         assertThat(keys(reply)).isEmpty();
