@@ -95,6 +95,23 @@ public final class CriticalHeaders {
         }
     }
 
+    /**
+     * Refuses unknown headers of Anvil's own namespace in every operation, because clients send them only for their
+     * effect. With a misspelt {@code x-anvil-at}, a request would read or delete the present object.
+     */
+    static void refuseUnknownExtensions(S3RequestContext context) {
+        for (String name : context.headers().names()) {
+            if (name.startsWith("x-anvil-") && !name.equals(PointInTimeBucket.HEADER)) {
+                throw unsupported(context.operation(), name);
+            }
+        }
+        if (context.parameters().contains(PointInTimeBucket.HEADER)) {
+            throw new S3ErrorException(
+                    S3ErrorCode.INVALID_ARGUMENT,
+                    "x-anvil-at is a header, not a query parameter. In a URL, name the bucket as BUCKET--at-POINT.");
+        }
+    }
+
     private static boolean isCritical(S3Operation operation, String name) {
         for (Rule rule : RULES) {
             if (name.startsWith(rule.prefix())) {

@@ -37,6 +37,7 @@ public final class Dispatcher {
     /** @param resolved receives the request with its bucket before the caller is authorized */
     public S3Response dispatch(S3RequestContext context, RequestTarget target, Consumer<S3Request> resolved)
             throws IOException {
+        CriticalHeaders.refuseUnknownExtensions(context);
         PointInTimeBucket past = switch (target) {
             case RequestTarget.Account _ -> null;
             case RequestTarget.OfBucket bucket ->

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** A bucket as it was at a point in time, which clients name as {@code photos--at-daily} or with a header. */
 public record PointInTimeBucket(BucketName name, PointInTime at) {
-    private static final String HEADER = "x-anvil-at";
+    static final String HEADER = "x-anvil-at";
 
     /** The past has only the objects that were current then, and they never expire. */
     private static final List<BucketSetting> WITHOUT =

@@ -110,6 +110,18 @@ class PointInTimeBucketTest {
                 .contains("version 2");
     }
 
+    @Test
+    void misspeltHeaderDoesNotReachThePresent() {
+        for (String method : new String[] {"GET", "PUT", "DELETE"}) {
+            assertThat(gateway.send(method, "/photos/cat", "x-anvil-as-of", "daily")
+                            .code())
+                    .isEqualTo("NotImplemented");
+            assertThat(gateway.send(method, "/photos/cat?x-anvil-at=daily").code())
+                    .isEqualTo("InvalidArgument");
+        }
+        assertThat(gateway.send("GET", "/photos/cat").text()).isEqualTo("meow");
+    }
+
     private Reply perform(S3Operation operation) {
         return gateway.perform(operation, "/photos--at-daily", "/photos--at-daily/cat");
     }
