@@ -44,7 +44,11 @@ export async function restore(selection, at, undoable) {
 
 /** Brings back the files of a selection that were deleted after a time. */
 export async function undelete(selection, since) {
-  report(await change('undelete', selection, since), 'Restored', selection, false);
+  const outcome = await change('undelete', selection, since);
+  if (outcome.objects === 0 && !outcome.pending) {
+    throw new Error('Nothing was restored: the files exist again, or the history no longer has them. A snapshot may have an earlier state.');
+  }
+  report(outcome, 'Restored', selection, false);
 }
 
 /** An element around a form, whose button is disabled while `run` works. */

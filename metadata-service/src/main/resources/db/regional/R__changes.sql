@@ -38,7 +38,8 @@ begin
 end $$;
 
 -- For a key whose null version is a delete marker: the object that the null version was before, if it has been one
--- marker after the other since then. Null if the null version was deleted by its id in between.
+-- marker after the other since then. Null if the null version was deleted by its id in between. A delete
+-- marker if the history no longer tells.
 create or replace function replaced_by_markers(p_bucket uuid, p_key text) returns object_version
 language plpgsql stable as $$
 declare
@@ -55,10 +56,12 @@ begin
         end if;
         replaced := former.since;
     end loop;
-    return null;
+    return case when replaced <= (select history_from from bucket where bucket_id = p_bucket)
+        then find_version(p_bucket, p_key, null_version()) end;
 end $$;
 
--- The last object that a key had before it was deleted; null if it was not deleted after p_after.
+-- The last object that a key had before it was deleted. The result is no object if the key was not deleted after
+-- p_after, or if that object has expired or was purged: an older one never takes its place.
 create or replace function last_deleted_version(p_bucket bucket, p_key text, p_after timestamptz) returns object_version
 language plpgsql stable as $$
 declare
@@ -70,7 +73,9 @@ declare
     earlier object_version;
     hiding object_version;
 begin
-    if since_of(marker) > p_after then
+    if is_purge_marker(marker) then
+        return null;
+    elsif since_of(marker) > p_after then
         select * into last from object_version
         where bucket_id = p_bucket.bucket_id and key = p_key and not latest and not delete_marker
         order by ordinal desc limit 1;
@@ -84,7 +89,10 @@ begin
     elsif last.key is null then
         select * into former from (
             select * from object_history
-            where bucket_id = p_bucket.bucket_id and key = p_key and until > p_after and not (version).delete_marker
+            where bucket_id = p_bucket.bucket_id and key = p_key and until > p_after
+                and (not (version).delete_marker or is_purge_marker(version))
+                -- A row that only a snapshot holds may have been replaced by one that has expired.
+                and (held_at = '-infinity' or until >= p_bucket.history_from)
             order by until desc limit case when p_bucket.versioning = 0 then 1 else most_versions end) as recent
         -- Ordinals begin again when a key has no version left.
         order by (version).modified desc, (version).ordinal desc, until desc limit 1;
@@ -97,8 +105,10 @@ begin
             end if;
         end if;
     end if;
-    if last.key is null and since_of(marker) > p_after then
-        last := version_in(layers_of(p_bucket.base_id, p_bucket.base_at), p_key);
+    if last.key is null and p_bucket.base_id is not null
+            and since_of(marker) > greatest(p_after, p_bucket.history_from) then
+        -- A restore or a merge hides an inherited object without a row in the history.
+        last := version_in(layers_of(p_bucket.bucket_id, since_of(marker) - interval '1 microsecond'), p_key);
     end if;
     return last;
 end $$;

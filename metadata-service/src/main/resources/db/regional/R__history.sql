@@ -283,6 +283,22 @@ begin
     end if;
 end $$;
 
+-- The delete marker that takes the place of a purged row in a branch. Its origin tells it from those of clients.
+create or replace function purge_marker_for(p_purged object_version) returns object_version
+language plpgsql as $$
+declare
+    marker object_version := without_versioning(delete_marker_of(p_purged.bucket_id, p_purged.key, gen_random_uuid()));
+begin
+    marker.modified := p_purged.modified;
+    marker.since := p_purged.since;
+    marker.origin := null_version();
+    return marker;
+end $$;
+
+create or replace function is_purge_marker(p_version object_version) returns boolean
+language sql immutable parallel safe
+as $$ select p_version.delete_marker and p_version.origin is not null $$;
+
 -- Deletes up to p_limit rows of a key for good, and the rows with the same content in the branches of the bucket and
 -- in running changes. A delete marker is deleted after the objects that it hides, so no state shows one of them in
 -- between. Returns how many of the rows of the bucket itself were objects, plus the objects that only branches had.
@@ -300,6 +316,7 @@ declare
     contents uuid[];
     fingerprints text[];
     member uuid;
+    needs_markers boolean;
     gone object_version[] := '{}';
     v object_version;
     h object_history;
@@ -387,6 +404,13 @@ begin
         from unnest(family[2:] || array_remove(changes, b.change_id)) as other, rows_of_key(other, p_key) kept
         where exists (select from content_fingerprints(kept) as fingerprint where fingerprint = any (fingerprints)));
     foreach member in array changes || family loop
+        -- A purged row of a branch may have replaced another object, which must not appear in its place.
+        needs_markers := member = any (family[2:]) and exists (
+            select from (
+                select version_in(layers_of(base_id, base_at), p_key) from bucket where bucket_id = member
+                union all
+                select rows_of_key(member, p_key)) as other (version)
+            where is_object(version) and content_id(version) <> all (contents));
         for h in
             -- Each change of the tags has left a row. The next page finds those of the bucket itself that remain.
             delete from object_history where ctid = any (array(
@@ -396,6 +420,10 @@ begin
             returning *
         loop
             gone := gone || h.version;
+            if needs_markers then
+                insert into object_history (bucket_id, since, until, held_at, key, version)
+                values (member, h.since, h.until, h.held_at, p_key, purge_marker_for(h.version));
+            end if;
             insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes)
             values (
                 member, 0, 0, 0, 0, -(h.version).size,
@@ -414,6 +442,9 @@ begin
         returning * into v;
         if found then
             gone := gone || v;
+            if needs_markers then
+                insert into object_version select * from purge_marker_for(v);
+            end if;
             if member = any (family) then
                 perform note_purged_version(v);
             else

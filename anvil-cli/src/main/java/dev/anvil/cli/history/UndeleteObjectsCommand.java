@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "For overwritten objects use `anvil bucket restore`.",
+            "For overwritten objects, and those that only a snapshot still has, use `anvil bucket restore`.",
             "",
             "Examples:",
             "  anvil object undelete photos/cat.jpg",
@@ -90,7 +90,8 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
         return "the history has no object " + (recursive ? "in " : "") + objects + " that is deleted"
                 + (since == null ? "" : " since " + HistoryOutputFormatter.point(since)) + ". "
                 + (recursive ? "" : "For a folder add --recursive. ")
-                + "For overwritten objects use `anvil bucket restore`; `anvil bucket history " + objects.bucket()
+                + "For overwritten objects, and those that only a snapshot still has, use `anvil bucket restore`;"
+                + " `anvil bucket history " + objects.bucket()
                 + "` shows how far the history goes back";
     }
 }

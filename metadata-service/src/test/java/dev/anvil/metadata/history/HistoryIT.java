@@ -85,13 +85,14 @@ class HistoryIT {
     void aBranchCanUndeleteWhatItInherited() {
         CATALOGUE.put(bucket, "k", 1);
         BucketId branch = HISTORY.branch(bucket);
-        CATALOGUE.delete(branch, "k");
-        HISTORY.histories.setRetention(branch, Duration.ZERO);
-        CATALOGUE.expireHistory();
+        BucketId inner = HISTORY.branch(branch);
+        CATALOGUE.delete(inner, "k");
+        HISTORY.run(RestoreOrMergeRequest.merge(branch, inner, false));
 
         HISTORY.run(RestoreOrMergeRequest.undelete(branch, null, "k", true));
+        HISTORY.run(RestoreOrMergeRequest.undelete(inner, null, "k", true));
 
-        assertThat(HISTORY.sizes(branch)).isEqualTo(Map.of("k", 1L));
+        assertThat(HISTORY.sizes(branch)).isEqualTo(Map.of("k", 1L)).isEqualTo(HISTORY.sizes(inner));
     }
 
     @Test

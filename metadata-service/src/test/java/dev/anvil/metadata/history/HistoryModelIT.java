@@ -70,6 +70,9 @@ class HistoryModelIT {
         final @Nullable ModelBucket base;
         final Map<String, Deque<Version>> versions = new HashMap<>();
         final Map<BucketId, Map<String, Content>> past = new LinkedHashMap<>();
+        /** The last object of each key, also if it was deleted. */
+        final Map<String, Content> lastObjects = new HashMap<>();
+
         Versioning versioning = Versioning.OFF;
         /** The states of a branch that were merged, by their times. */
         final Map<Instant, Map<String, Content>> merged = new HashMap<>();
@@ -95,6 +98,9 @@ class HistoryModelIT {
         }
 
         void write(String key, @Nullable Content content) {
+            if (content != null) {
+                lastObjects.put(key, content);
+            }
             boolean isNull = versioning != Versioning.ENABLED;
             versionsOf(key).removeIf(version -> isNull && version.isNull());
             if (content != null || versioning != Versioning.OFF) {
@@ -139,6 +145,7 @@ class HistoryModelIT {
             }
             act(bucket);
             compare(bucket.id, bucket.state());
+            compareUndeletion(bucket);
             ModelBucket other = any(buckets);
             Map.Entry<BucketId, Map<String, Content>> state = anyState(other);
             compare(state.getKey(), state.getValue());
@@ -328,6 +335,17 @@ class HistoryModelIT {
                 .param(branch.id.value())
                 .query((row, _) -> SqlValues.instant(row, "merged_at"))
                 .optional();
+    }
+
+    /** Whatever has expired, an undeletion offers no other object than the one that was deleted. */
+    private void compareUndeletion(ModelBucket bucket) {
+        if (bucket.versioning == Versioning.OFF && bucket.change == null) {
+            assertThat(history.changes
+                            .preview(RestoreOrMergeRequest.undelete(bucket.id, null, "", false), "")
+                            .differences())
+                    .allSatisfy(offered ->
+                            assertThat(bucket.lastObjects.get(offered.key())).returns(offered.size(), Content::size));
+        }
     }
 
     private void compare(BucketId bucket, Map<String, Content> state) {

@@ -466,6 +466,85 @@ class HistorySequencesIT {
     }
 
     @Test
+    void anUndeletionDoesNotReturnAnOlderObjectThatASnapshotKeeps() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        catalogue.put(bucket, "key", 1);
+        history.snapshot(bucket, "january");
+
+        assertThatAnExpiredObjectStaysDeleted(bucket);
+    }
+
+    @Test
+    void anUndeletionDoesNotReturnAnInheritedObjectThatTheBranchHadOverwritten() {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        catalogue.put(bucket, "key", 1);
+
+        assertThatAnExpiredObjectStaysDeleted(history.branch(bucket));
+    }
+
+    @Test
+    void anUndeletionDoesNotReturnTheVersionBeforeAnExpiredNullVersion() {
+        BucketId bucket = history.bucket(Versioning.ENABLED);
+        catalogue.put(bucket, "key", 1);
+        catalogue.buckets.setVersioning(bucket, Versioning.SUSPENDED);
+
+        assertThatAnExpiredObjectStaysDeleted(bucket);
+    }
+
+    private void assertThatAnExpiredObjectStaysDeleted(BucketId bucket) {
+        catalogue.put(bucket, "key", 12);
+        catalogue.delete(bucket, "key");
+        history.histories.setRetention(bucket, Duration.ZERO);
+        catalogue.expireHistory();
+        catalogue.put(bucket, "recent", 3);
+        catalogue.delete(bucket, "recent");
+
+        history.run(RestoreOrMergeRequest.undelete(bucket, null, "", false));
+
+        assertThat(history.sizes(bucket)).isEqualTo(Map.of("recent", 3L));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aPurgeDoesNotUncoverTheObjectThatACopyHadOverwritten(boolean inherited, boolean deleted) {
+        BucketId bucket = history.bucket(Versioning.OFF);
+        catalogue.put(bucket, "key", 1);
+        BucketId middle = history.branch(bucket);
+        catalogue.put(middle, "key", 2);
+        BucketId branch = inherited ? history.branch(middle) : middle;
+        BucketId before = history.snapshot(branch, "draft");
+        catalogue.commits.copy(RegionalCatalogue.copy(bucket, "key", branch, "key"));
+        BucketId after = history.snapshot(branch, "copied");
+        if (deleted) {
+            catalogue.delete(branch, "key");
+        }
+
+        history.histories.purge(bucket, KEY);
+        history.run(RestoreOrMergeRequest.undelete(branch, null, "", false));
+
+        assertThat(List.of(branch, after))
+                .allSatisfy(state -> assertThat(history.sizes(state)).isEmpty());
+        assertThat(history.sizes(before)).isEqualTo(Map.of("key", 2L));
+    }
+
+    @Test
+    void aRestoreWithSuspendedVersioningReplacesOnlyTheNullVersionAndCanBeUndone() {
+        BucketId bucket = history.bucket(Versioning.ENABLED);
+        catalogue.put(bucket, "key", 1);
+        VersionId first = catalogue.get(bucket, "key").version();
+        BucketId past = history.now(bucket);
+        catalogue.buckets.setVersioning(bucket, Versioning.SUSPENDED);
+        catalogue.put(bucket, "key", 2);
+
+        RestoreOrMergeJob restore = history.run(RestoreOrMergeRequest.restore(bucket, past, "", false));
+
+        assertThat(catalogue.get(bucket, "key", VersionId.NULL).size()).isEqualTo(1);
+        undo(bucket, restore);
+        assertThat(catalogue.get(bucket, "key", VersionId.NULL).size()).isEqualTo(2);
+        assertThat(catalogue.get(bucket, "key", first).size()).isEqualTo(1);
+    }
+
+    @Test
     void contentThatReturnsFromAnotherSiteIsNotReplacedByTheLostOneAgain() {
         BucketId bucket = history.bucket(Versioning.ENABLED);
         history.putMultipart(bucket, "key", 1);
