@@ -7,15 +7,35 @@ export async function catalogueTime(bucket) {
   return (await call('GET', `/buckets/${bucket}/history/now`)).now;
 }
 
+const ENCRYPTION_REFUSED = 422;
+
+/** Returns a function that posts changes to a path. It asks once if the bucket refuses the encryption of the files. */
+function sender(path) {
+  let keepEncryption = false;
+  return async function send(body) {
+    try {
+      return await call('POST', url(path, {keepEncryption}), body);
+    } catch (failure) {
+      if (failure.status !== ENCRYPTION_REFUSED || !await ask('Some of these files are not encrypted as the bucket now requires. '
+          + 'Accept them as they are? This needs the permission to change the encryption of the bucket.', 'Accept')) {
+        throw failure;
+      }
+      keepEncryption = true;
+      return send(body);
+    }
+  };
+}
+
 /**
  * Restores or undeletes a selection in as many requests as necessary, and returns {objects, undoAt, pending}.
  * The selection is {bucket, prefix, keys}; without keys it means all files with the prefix.
  */
 async function change(action, {bucket, prefix, keys}, at) {
   const outcome = {objects: 0, undoAt: '', pending: false};
+  const send = sender(`/buckets/${bucket}/history/${action}`);
   let remaining = keys;
   do {
-    const answer = await call('POST', `/buckets/${bucket}/history/${action}`, {prefix, keys: remaining, at});
+    const answer = await send({prefix, keys: remaining, at});
     outcome.objects += answer.objects;
     outcome.undoAt ||= answer.undoAt;
     outcome.pending = answer.pending;
@@ -81,7 +101,8 @@ customElements.define('anvil-restore', class extends ChangeForm {
 customElements.define('anvil-merge', class extends ChangeForm {
   async run(form, undoable) {
     const {branch, bucket} = this.dataset;
-    const outcome = await call('POST', `/buckets/${branch}/merge`, {overwrite: Boolean(form.elements.overwrite?.checked)});
+    const send = sender(`/buckets/${branch}/merge`);
+    const outcome = await send({overwrite: Boolean(form.elements.overwrite?.checked)});
     report(outcome, 'Merged', {bucket, prefix: '', keys: []}, undoable);
   }
 });

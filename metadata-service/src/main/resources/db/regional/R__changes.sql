@@ -120,6 +120,33 @@ begin
     return p_version;
 end $$;
 
+-- A row without the grants that a put could not give it. AclJsonCodec defines the format of the list.
+create or replace function without_blocked_grants(p_version object_version, p_restrictions text[])
+returns object_version language plpgsql immutable as $$
+declare
+    acl jsonb;
+    allowed jsonb;
+begin
+    if 'NO_ACLS' = any (p_restrictions) then
+        return without_acl(p_version);
+    elsif 'NO_PUBLIC_ACLS' = any (p_restrictions) then
+        acl := (p_version.attributes ->> 'acl')::jsonb;
+        allowed := jsonb_path_query_array(acl, '$.grants[*] ? (!exists(@.group) || @.group == "LOG_DELIVERY")');
+        if allowed <> acl -> 'grants' then
+            p_version.attributes :=
+                p_version.attributes || jsonb_build_object('acl', jsonb_set(acl, '{grants}', allowed)::text);
+        end if;
+    end if;
+    return p_version;
+end $$;
+
+-- Whether no put could store an object with the encryption of this one.
+create or replace function has_refused_encryption(p_version object_version, p_restrictions text[]) returns boolean
+language sql immutable parallel safe as $$
+    select case when p_version.encryption is null then 'NO_PLAIN_TEXT' = any (p_restrictions)
+        else p_version.encryption ->> 'by' = 'customer' and 'NO_CUSTOMER_KEYS' = any (p_restrictions) end
+$$;
+
 -- The differences that a change makes among the next keys, in order. `wanted` is the row that the key gets instead of
 -- `present`. The last row has no kind; its key is the from_key that continues, or null.
 --
@@ -127,7 +154,9 @@ end $$;
 -- differs from both. The base of a restore is the target itself.
 drop function if exists differences_of(bucket_change, integer);
 create function differences_of(c bucket_change, p_limit integer)
-returns table (key text, kind text, size bigint, conflict boolean, wanted object_version, present object_version)
+returns table (
+    key text, kind text, size bigint, conflict boolean, encryption_refused boolean, grants_removed boolean,
+    wanted object_version, present object_version)
 language plpgsql stable
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set jit = off as $$
 declare
@@ -145,6 +174,7 @@ declare
     in_source object_version[] := case when c.kind <> 'UNDELETE' then versions_in(source, keys) end;
     in_base object_version[] := case when base = target then in_target else versions_in(base, keys) end;
     former object_version;
+    allowed object_version;
 begin
     for i in 1 .. cardinality(keys) loop
         key := keys[i];
@@ -164,6 +194,16 @@ begin
             former := without_acl(former);
         end if;
         continue when is_same_state(wanted, former) or is_same_state(wanted, present);
+        grants_removed := false;
+        if wanted.attributes ? 'acl' then
+            allowed := without_blocked_grants(wanted, c.restrictions);
+            continue when is_same_state(allowed, present);
+            grants_removed := not is_same_state(allowed, wanted);
+            wanted := allowed;
+        end if;
+        -- Other tags or grants for the present content need no encryption, as in S3.
+        encryption_refused := is_object(wanted) and has_refused_encryption(wanted, c.restrictions)
+            and content_id(wanted) is distinct from content_id(present);
         kind := case when not is_object(wanted) then 'DELETED' when is_object(present) then 'REPLACED' else 'ADDED' end;
         size := case when is_object(wanted) then wanted.size else present.size end;
         conflict := not c.overwrite and not is_same_state(present, former);
@@ -174,20 +214,27 @@ begin
     return next;
 end $$;
 
+drop function if exists preview_change(text, uuid, uuid, text, text, boolean, boolean, text, text, integer);
+
 -- The differences that a change would make to the bucket as it is at p_bucket_at, from a key on.
 create or replace function preview_change(
     p_kind text, p_bucket uuid, p_source uuid, p_at text, p_prefix text, p_single_key boolean, p_overwrite boolean,
-    p_bucket_at text, p_from text, p_limit integer
-) returns table (key text, kind text, size bigint, conflict boolean) language plpgsql stable as $$
+    p_bucket_at text, p_from text, p_limit integer, p_restrictions text[] default '{}'
+) returns table (key text, kind text, size bigint, conflict boolean, encryption_refused boolean, grants_removed boolean)
+language plpgsql stable as $$
 declare
     c bucket_change := describe_change(p_kind, p_bucket, p_source, p_at, p_prefix, p_single_key, p_overwrite);
 begin
     c.cut := resolve_time(p_bucket, p_bucket_at);
     c.from_key := greatest(c.from_key, p_from);
-    return query select d.key, d.kind, d.size, d.conflict from differences_of(c, p_limit) d;
+    c.restrictions := p_restrictions;
+    return query
+    select d.key, d.kind, d.size, d.conflict, d.encryption_refused, d.grants_removed from differences_of(c, p_limit) d;
 end $$;
 
 drop function if exists start_change(text, uuid, uuid, text, text, boolean, boolean, smallint, timestamptz);
+drop function if exists start_change(
+    text, uuid, uuid, text, text, boolean, boolean, smallint, timestamptz, bigint, bigint);
 
 -- The number of its last changes that a bucket remembers without a gap.
 create or replace function kept_changes() returns integer language sql immutable parallel safe as $$ select 20 $$;
@@ -217,7 +264,7 @@ end $$;
 create or replace function start_change(
     p_kind text, p_bucket uuid, p_source uuid, p_at text, p_prefix text, p_single_key boolean, p_overwrite boolean,
     p_retention_mode smallint, p_retain_until timestamptz, p_most_bytes bigint default null,
-    p_most_objects bigint default null
+    p_most_objects bigint default null, p_restrictions text[] default '{}'
 ) returns uuid
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -241,10 +288,11 @@ begin
     perform forget_changes(p_bucket);
     insert into bucket_change (
         change_id, bucket_id, kind, state, prefix, from_key, below_key, cut, source_id, source_at, overwrite,
-        retention_mode, retain_until, most_bytes, most_objects)
+        retention_mode, retain_until, most_bytes, most_objects, restrictions)
     values (
         c.change_id, p_bucket, c.kind, c.state, c.prefix, c.from_key, c.below_key, bucket_cut, p_source,
-        least(c.source_at, source_cut), c.overwrite, p_retention_mode, p_retain_until, p_most_bytes, p_most_objects);
+        least(c.source_at, source_cut), c.overwrite, p_retention_mode, p_retain_until, p_most_bytes, p_most_objects,
+        p_restrictions);
     update bucket set change_id = c.change_id where bucket_id = p_bucket;
     return c.change_id;
 end $$;
@@ -315,7 +363,15 @@ begin
     for d in select * from differences_of(c, p_limit) loop
         c.from_key := d.key;
         exit when d.kind is null or cardinality(blobs) >= 2 * p_limit;
-        if d.conflict then
+        if d.encryption_refused then
+            c.refusal_reason := 'ENCRYPTION_REFUSED';
+            c.refusal := 'nothing was changed, because ' || case when (d.wanted).encryption is null
+                then 'the bucket encrypts new objects, and some of these objects are not encrypted'
+                else 'the bucket blocks keys of clients (SSE-C), and some of these objects are encrypted with one' end
+                || '. A dry run lists them. Copy them from their branch or from BUCKET--at-POINT, which encrypts them'
+                ' anew, or choose to keep their encryption';
+            exit;
+        elsif d.conflict then
             c.conflicts := (c.conflicts || d.key)[:most_conflicts];
             continue;
         end if;
@@ -622,7 +678,8 @@ begin
     update bucket_change set
         state = c.state, from_key = c.from_key, published = c.published, paused_until = c.paused_until,
         added = c.added, replaced = c.replaced, deleted = c.deleted, bytes = c.bytes, conflicts = c.conflicts,
-        more_bytes = c.more_bytes, more_objects = c.more_objects, refusal = c.refusal
+        more_bytes = c.more_bytes, more_objects = c.more_objects, refusal = c.refusal,
+        refusal_reason = c.refusal_reason
     where change_id = p_change;
     return true;
 end $$;

@@ -16,10 +16,12 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -34,8 +36,10 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.Grant;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 
 /** The commands for the history of buckets, with an S3 client that makes the mistakes and checks the results. */
 @ExtendWith(SharedInstance.class)
@@ -143,6 +147,79 @@ class HistoryCommandsIT {
         assertThat(content("restored-copy")).isEqualTo(before);
         assertThat(anvil("bucket history restored")).containsPattern("restore +in/ +done");
         assertThat(anvil("admin audit")).containsPattern("bucket.restore +restored +restored/in/ as it was at");
+    }
+
+    @Test
+    void unencryptedObjectsReachABucketWithDefaultEncryptionOnlyOnDemand() {
+        create("stricter", Map.of("deleted", "old", "tagged", "old"));
+        anvil("bucket snapshot create stricter plain");
+        anvil("bucket branch create stricter stricter-next");
+        put("stricter-next", "merged", "new");
+        s3.putObjectTagging(tag -> tag.bucket("stricter-next").key("tagged").tagging(tags -> tags.tagSet(one -> one.key("a").value("b"))));
+        delete("stricter", "deleted");
+        ServerSideEncryptionRule rule = ServerSideEncryptionRule.builder()
+                .applyServerSideEncryptionByDefault(byDefault -> byDefault.sseAlgorithm("AES256")).build();
+        s3.putBucketEncryption(put -> put.bucket("stricter").serverSideEncryptionConfiguration(all -> all.rules(rule)));
+
+        for (String command : List.of("object undelete stricter/deleted", "bucket restore stricter --to plain", "bucket merge stricter-next")) {
+            assertThat(refused(command + " --dry-run")).contains("added, ENCRYPTION REFUSED", "do not allow 1 object");
+            assertThat(refused(command)).contains("are not encrypted", "--keep-encryption");
+        }
+        assertThat(content("stricter")).containsOnlyKeys("tagged");
+
+        s3.copyObject(copy -> copy.sourceBucket("stricter-next").sourceKey("merged").destinationBucket("stricter-next").destinationKey("merged").serverSideEncryption("AES256"));
+        anvil("bucket merge stricter-next");
+        assertThat(s3.copyObject(copy -> copy.sourceBucket("stricter--at-plain").sourceKey("deleted").destinationBucket("stricter").destinationKey("copied")).serverSideEncryptionAsString()).isEqualTo("AES256");
+        anvil("object undelete stricter/deleted --keep-encryption");
+        assertThat(content("stricter")).containsOnlyKeys("tagged", "merged", "copied", "deleted");
+        assertThat(anvil("admin audit")).contains("stricter/deleted, keeping the encryption");
+    }
+
+    @Test
+    void objectsReturnWithoutTheGrantsThatTheBucketNowBlocks() {
+        create("closed", Map.of());
+        for (String acl : List.of("public-read", "authenticated-read", "public-read-write")) {
+            s3.putObject(put -> put.bucket("closed").key(acl).acl(acl), RequestBody.fromString("a"));
+        }
+        anvil("bucket snapshot create closed open");
+        List.of("public-read", "authenticated-read").forEach(key -> delete("closed", key));
+        s3.putPublicAccessBlock(put -> put.bucket("closed").publicAccessBlockConfiguration(block -> block.blockPublicAcls(true)));
+
+        assertThat(anvil("bucket restore closed --to open --dry-run")).contains("2 objects would return without");
+        anvil("object undelete closed/public-read");
+        assertThat(anvil("bucket restore closed --to open")).contains("1 added and 0 replaced");
+        assertThat(grants("closed", "public-read")).containsExactly("FULL_CONTROL");
+        assertThat(grants("closed", "authenticated-read")).containsExactly("FULL_CONTROL");
+        assertThat(grants("closed", "public-read-write")).as("an object that has not changed").contains("READ");
+
+        s3.deletePublicAccessBlock(delete -> delete.bucket("closed"));
+        s3.putBucketOwnershipControls(put -> put.bucket("closed").ownershipControls(all -> all.rules(rule -> rule.objectOwnership("BucketOwnerEnforced"))));
+        delete("closed", "public-read-write");
+        anvil("object undelete closed/public-read-write");
+        s3.deleteBucketOwnershipControls(delete -> delete.bucket("closed"));
+        assertThat(grants("closed", "public-read-write")).containsExactly("FULL_CONTROL");
+    }
+
+    private List<String> grants(String bucket, String key) {
+        return s3.getObjectAcl(get -> get.bucket(bucket).key(key)).grants().stream().map(Grant::permissionAsString).toList();
+    }
+
+    @Test
+    void objectsWithKeysOfClientsDoNotReturnToABucketThatBlocksThem() throws Exception {
+        create("own-keys", Map.of("plain", "a"));
+        byte[] key = new byte[32];
+        String digest = Base64.getEncoder().encodeToString(MessageDigest.getInstance("MD5").digest(key));
+        s3.putObject(put -> put.bucket("own-keys").key("sealed").sseCustomerAlgorithm("AES256")
+                .sseCustomerKey(Base64.getEncoder().encodeToString(key)).sseCustomerKeyMD5(digest), RequestBody.fromString("a"));
+        List.of("plain", "sealed").forEach(each -> delete("own-keys", each));
+        ServerSideEncryptionRule rule = ServerSideEncryptionRule.builder()
+                .blockedEncryptionTypes(types -> types.encryptionTypeWithStrings("SSE-C")).build();
+        s3.putBucketEncryption(put -> put.bucket("own-keys").serverSideEncryptionConfiguration(all -> all.rules(rule)));
+
+        assertThat(refused("object undelete --recursive own-keys")).contains("SSE-C");
+
+        assertThat(content("own-keys")).isEmpty();
+        anvil("object undelete own-keys/plain");
     }
 
     @Test

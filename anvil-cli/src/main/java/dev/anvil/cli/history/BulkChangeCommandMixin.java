@@ -20,6 +20,12 @@ final class BulkChangeCommandMixin {
     @Option(names = "--dry-run", description = "Change nothing, and list what would change.")
     private boolean dryRun;
 
+    @Option(
+            names = "--keep-encryption",
+            description =
+                    "Accept unencrypted objects although the bucket has a default encryption, and SSE-C although it blocks that.")
+    private boolean keepEncryption;
+
     @Mixin
     private final DifferenceListMixin differences = new DifferenceListMixin();
 
@@ -33,6 +39,10 @@ final class BulkChangeCommandMixin {
         return dryRun;
     }
 
+    PendingBucketChange withOptions(PendingBucketChange planned) {
+        return planned.keepingEncryption(keepEncryption);
+    }
+
     DifferencePages.Summary preview(PendingBucketChange planned) {
         return differences.summarize(planned.dryRun());
     }
@@ -42,13 +52,32 @@ final class BulkChangeCommandMixin {
         return differences.summarizeAsAdded(server, objects, at);
     }
 
-    /** @param subject what would be done, for example "merging a into b" */
-    static String previewText(DifferencePages.Summary summary, String subject) {
+    /**
+     * Prints a dry run and returns the exit code. Throws if the encryption settings would refuse the change.
+     *
+     * @param subject what would be done, for example "merging a into b"
+     */
+    static int showPreview(HistoryCommandMixin history, DifferencePages.Summary summary, String subject) {
+        int status = history.show(summary, () -> previewText(summary, subject));
+        if (summary.encryptionRefused() > 0) {
+            throw new ClientFailure("this would be refused, because the encryption settings of the bucket do not allow "
+                    + HumanReadableText.count(summary.encryptionRefused(), "object")
+                    + ". Copy such objects from their branch or from BUCKET--at-POINT, which encrypts them anew,"
+                    + " or add --keep-encryption");
+        }
+        return status;
+    }
+
+    private static String previewText(DifferencePages.Summary summary, String subject) {
         return DifferenceListMixin.list(summary) + "dry run: " + subject
                 + (summary.objects() == 0
                         ? " would change nothing"
                         : " would change " + HumanReadableText.count(summary.objects(), "object") + ": "
-                                + HistoryOutputFormatter.totals(summary));
+                                + HistoryOutputFormatter.totals(summary))
+                + (summary.grantsRemoved() == 0
+                        ? ""
+                        : "\n" + HumanReadableText.count(summary.grantsRemoved(), "object")
+                                + " would return without the grants that the bucket now blocks");
     }
 
     /** Waits for the end of a change, so that the next command can change the bucket again. */
@@ -66,7 +95,7 @@ final class BulkChangeCommandMixin {
         } catch (StatusRuntimeException e) {
             Status.Code code = e.getStatus().getCode();
             if (code == Status.Code.RESOURCE_EXHAUSTED || code == Status.Code.FAILED_PRECONDITION) {
-                // The change has ended: it would exceed a quota, or was cancelled.
+                // The change has ended: it was refused or cancelled.
                 throw e;
             }
             throw new ClientFailure(

@@ -49,13 +49,14 @@ final class DifferenceListMixin {
                     count++;
                     bytes += object.size();
                     if (listed.size() < limit) {
-                        listed.add(new Difference(object.key(), Difference.Kind.ADDED, object.size(), false));
+                        listed.add(new Difference(
+                                object.key(), Difference.Kind.ADDED, object.size(), false, false, false));
                     }
                 }
             }
             token = page.nextToken();
         } while (!token.isEmpty() && !objects.singleKey());
-        return new DifferencePages.Summary(count, 0, 0, bytes, 0, 0, listed, true);
+        return new DifferencePages.Summary(count, 0, 0, bytes, 0, 0, 0, 0, listed, true);
     }
 
     /** Prints the differences between two states, and returns the exit code. */
@@ -76,7 +77,10 @@ final class DifferenceListMixin {
         Table table = new Table("CHANGE", "SIZE", "KEY");
         for (Difference difference : summary.differences()) {
             table.row(
-                    HistoryOutputFormatter.lowerCase(difference.kind()) + (difference.conflict() ? ", CONFLICT" : ""),
+                    HistoryOutputFormatter.lowerCase(difference.kind())
+                            + (difference.conflict() ? ", CONFLICT" : "")
+                            + (difference.encryptionRefused() ? ", ENCRYPTION REFUSED" : "")
+                            + (difference.grantsRemoved() ? ", grants removed" : ""),
                     new HumanReadableBytes(difference.size()),
                     difference.key());
         }

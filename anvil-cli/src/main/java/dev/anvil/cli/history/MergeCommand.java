@@ -52,10 +52,10 @@ public final class MergeCommand implements Callable<Integer> {
         }
         String target = branch.baseBucket();
         String subject = name + " into " + target;
-        PendingBucketChange planned = server.merge(branch, overwrite);
+        PendingBucketChange planned = change.withOptions(server.merge(branch, overwrite));
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
-            var _ = history.show(summary, () -> BulkChangeCommandMixin.previewText(summary, "merging " + subject));
+            var _ = BulkChangeCommandMixin.showPreview(history, summary, "merging " + subject);
             if (summary.conflicts() > 0 && !overwrite) {
                 throw new ClientFailure("the merge would be refused because of "
                         + HumanReadableText.count(summary.conflicts(), "conflict") + ". " + advice(target));

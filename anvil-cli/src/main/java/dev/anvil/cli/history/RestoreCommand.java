@@ -78,11 +78,11 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private int restore(HistoryServiceClient server, ObjectSelection objects) {
-        PendingBucketChange planned = server.restore(objects, to.toString());
+        PendingBucketChange planned = change.withOptions(server.restore(objects, to.toString()));
         String subject = objects + " to " + HistoryOutputFormatter.point(to);
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
-            return history.show(summary, () -> BulkChangeCommandMixin.previewText(summary, "restoring " + subject));
+            return BulkChangeCommandMixin.showPreview(history, summary, "restoring " + subject);
         }
         return BulkChangeCommandMixin.report(
                 history,
@@ -95,11 +95,10 @@ public final class RestoreCommand implements Callable<Integer> {
     private int restoreInto(GatewayConnection server, ObjectSelection objects, String target) {
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(server.objects(), objects, to);
-            return history.show(
+            return BulkChangeCommandMixin.showPreview(
+                    history,
                     summary,
-                    () -> BulkChangeCommandMixin.previewText(
-                            summary,
-                            "restoring " + objects + " as of " + HistoryOutputFormatter.point(to) + " into " + target));
+                    "restoring " + objects + " as of " + HistoryOutputFormatter.point(to) + " into " + target);
         }
         if (target.equals(objects.bucket())) {
             throw new ClientFailure("--into needs the name of a new bucket; omit it to restore " + target + " itself");

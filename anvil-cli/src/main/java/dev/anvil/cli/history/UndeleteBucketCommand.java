@@ -6,6 +6,7 @@ import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.DeletedBucketInfo;
 import dev.anvil.client.history.HistoryServiceClient;
@@ -74,7 +75,8 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
             throw new ClientFailure(
                     "bucket " + name + " is back, but still empty (" + e.getMessage()
                             + "). To bring its objects back, run: "
-                            + history.command("object", "undelete", "--recursive", name),
+                            + history.command("object", "undelete", "--recursive", name)
+                            + (RefusalReasonTrailer.isEncryptionRefused(e) ? " --keep-encryption" : ""),
                     e);
         }
         return history.show(

@@ -70,10 +70,11 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
     }
 
     private int undelete(HistoryServiceClient server, ObjectSelection objects) {
-        PendingBucketChange planned = server.undelete(objects, since == null ? "" : since.toString());
+        PendingBucketChange planned =
+                change.withOptions(server.undelete(objects, since == null ? "" : since.toString()));
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
-            return history.show(summary, () -> BulkChangeCommandMixin.previewText(summary, "undeleting " + objects));
+            return BulkChangeCommandMixin.showPreview(history, summary, "undeleting " + objects);
         }
         BucketChangeInfo undeleted = BulkChangeCommandMixin.run(planned, objects.bucket());
         if (undeleted.objects() == 0) {

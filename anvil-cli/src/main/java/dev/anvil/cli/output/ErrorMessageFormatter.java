@@ -23,6 +23,9 @@ public final class ErrorMessageFormatter {
                 "the gateway answers, but another part of the cluster is unavailable"
                         + inParentheses(Objects.toString(grpc.getStatus().getDescription(), ""))
                         + ". `anvil status` shows the nodes and drives that are down";
+            case StatusRuntimeException grpc
+            when RefusalReasonTrailer.isEncryptionRefused(grpc) ->
+                grpc.getStatus().getDescription() + " with --keep-encryption";
             case StatusRuntimeException grpc -> ofStatus(grpc.getStatus());
             case InterruptedException _ -> "interrupted";
             case FileSystemException _, UnknownHostException _ -> FailureMessage.of(failure);

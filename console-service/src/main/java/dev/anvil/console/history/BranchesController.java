@@ -118,10 +118,15 @@ final class BranchesController {
 
     @PostMapping("/buckets/{bucket}/merge")
     @ResponseBody
-    RestoreOrMergeResult merge(@PathVariable String bucket, @RequestBody MergeOptions options, ConsoleSession session) {
+    RestoreOrMergeResult merge(
+            @PathVariable String bucket,
+            @RequestParam(defaultValue = "false") boolean keepEncryption,
+            @RequestBody MergeOptions options,
+            ConsoleSession session) {
         HistoryServiceClient history = api.history(session);
         Branch branch = branch(history, bucket);
-        BucketChangeInfo merged = TimeLimitedRestoreAndMergeRunner.run(history.merge(branch, options.overwrite()));
+        BucketChangeInfo merged = TimeLimitedRestoreAndMergeRunner.run(
+                history.merge(branch, options.overwrite()).keepingEncryption(keepEncryption));
         if (merged.state() == BucketChangeInfo.State.CONFLICT) {
             throw new ProblemException(
                     HttpStatus.CONFLICT,

@@ -1,5 +1,6 @@
 package dev.anvil.console.history;
 
+import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.Difference;
 import dev.anvil.client.history.DifferencePages;
@@ -8,14 +9,17 @@ import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PendingBucketChange;
 import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.FlashMessage;
+import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.PointInTime;
+import io.grpc.StatusRuntimeException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -86,16 +90,29 @@ final class RestoreController {
     @ReservesMemory
     @ResponseBody
     RestoreOrMergeResult restore(
-            @PathVariable String bucket, @RequestBody Selection selection, ConsoleSession session) {
-        return change(bucket, selection, objects -> api.history(session).restore(objects, selection.at()));
+            @PathVariable String bucket,
+            @RequestParam(defaultValue = "false") boolean keepEncryption,
+            @RequestBody Selection selection,
+            ConsoleSession session) {
+        return change(
+                bucket,
+                selection,
+                objects -> api.history(session).restore(objects, selection.at()).keepingEncryption(keepEncryption));
     }
 
     @PostMapping("/buckets/{bucket}/history/undelete")
     @ReservesMemory
     @ResponseBody
     RestoreOrMergeResult undelete(
-            @PathVariable String bucket, @RequestBody Selection selection, ConsoleSession session) {
-        return change(bucket, selection, objects -> api.history(session).undelete(objects, selection.at()));
+            @PathVariable String bucket,
+            @RequestParam(defaultValue = "false") boolean keepEncryption,
+            @RequestBody Selection selection,
+            ConsoleSession session) {
+        return change(
+                bucket,
+                selection,
+                objects ->
+                        api.history(session).undelete(objects, selection.at()).keepingEncryption(keepEncryption));
     }
 
     private static RestoreOrMergeResult change(
@@ -133,8 +150,19 @@ final class RestoreController {
     String undeleteBucket(@PathVariable String bucket, ConsoleSession session, HttpServletResponse response) {
         HistoryServiceClient history = api.history(session);
         var _ = history.undeleteBucket(bucket);
-        BucketChangeInfo files =
-                TimeLimitedRestoreAndMergeRunner.run(history.undelete(ObjectSelection.wholeBucket(bucket), ""));
+        BucketChangeInfo files;
+        try {
+            files = TimeLimitedRestoreAndMergeRunner.run(history.undelete(ObjectSelection.wholeBucket(bucket), ""));
+        } catch (StatusRuntimeException e) {
+            if (!RefusalReasonTrailer.isEncryptionRefused(e)) {
+                throw e;
+            }
+            throw new ProblemException(
+                    HttpStatus.CONFLICT,
+                    "The bucket " + bucket + " is back, but still empty",
+                    "Its encryption settings do not allow some of its files. To restore them as they were, run:"
+                            + " anvil object undelete --recursive --keep-encryption " + bucket);
+        }
         FlashMessage.success(
                 response,
                 "Restored the bucket " + bucket + ", without replication and snapshot schedules"

@@ -90,6 +90,11 @@ public record Problem(HttpStatus status, String title, String explanation) {
         if (RefusalReasonTrailer.isLocked(failure)) {
             return new Problem(HttpStatus.CONFLICT, "A lock prevents this", sentence(message));
         }
+        if (RefusalReasonTrailer.isEncryptionRefused(failure)) {
+            // history.js recognizes this status, and offers to keep the encryption.
+            return new Problem(
+                    HttpStatus.UNPROCESSABLE_CONTENT, "The encryption settings prevent this", sentence(message));
+        }
         if (RefusalReasonTrailer.reasonOf(failure).equals("QUOTA_EXCEEDED")) {
             return quotaExceeded(message);
         }

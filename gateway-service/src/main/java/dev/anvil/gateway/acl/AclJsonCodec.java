@@ -10,7 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The format in which the catalogue stores access control lists. */
+/** The format in which the catalogue stores access control lists. The SQL of restores reads the grants too. */
 public final class AclJsonCodec {
     private static final JsonMapper JSON = new JsonMapper();
 

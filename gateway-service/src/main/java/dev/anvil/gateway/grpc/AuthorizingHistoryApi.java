@@ -64,6 +64,7 @@ import dev.anvil.gateway.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
+import dev.anvil.gateway.s3.encryption.BucketEncryption;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.gateway.sts.BranchCredentialIssuer;
 import dev.anvil.model.BucketName;
@@ -99,6 +100,8 @@ final class AuthorizingHistoryApi {
 
     private static final RequiredPermission DISABLE_ACLS =
             RequiredPermission.of(BUCKET_WRITE, "s3:PutBucketOwnershipControls");
+    private static final RequiredPermission SET_ENCRYPTION =
+            RequiredPermission.of(BUCKET_WRITE, "s3:PutEncryptionConfiguration");
     private static final RequiredPermission GET_ACL = RequiredPermission.of(OBJECT_READ, "s3:GetObjectAcl");
     private static final RequiredPermission SET_ACL = RequiredPermission.of(OBJECT_WRITE, "s3:PutObjectAcl");
 
@@ -217,11 +220,10 @@ final class AuthorizingHistoryApi {
                 requireObjectsOfOtherTenants(caller, source);
             }
         }
+        ChangeOptions options = options(caller, request.getOptions(), target);
         return forward(
                 caller,
-                stub -> stub.restore(request.toBuilder()
-                        .setOptions(options(request.getOptions(), target))
-                        .build()));
+                stub -> stub.restore(request.toBuilder().setOptions(options).build()));
     }
 
     private ChangeResponse undelete(ApiCaller caller, UndeleteRequest request) {
@@ -233,11 +235,10 @@ final class AuthorizingHistoryApi {
             require(caller, selection.toBringBack(bucket, bucket));
             requireFormerAcls(caller, bucket, selection);
         }
+        ChangeOptions options = options(caller, request.getOptions(), bucket);
         return forward(
                 caller,
-                stub -> stub.undelete(request.toBuilder()
-                        .setOptions(options(request.getOptions(), bucket))
-                        .build()));
+                stub -> stub.undelete(request.toBuilder().setOptions(options).build()));
     }
 
     private ChangeResponse merge(ApiCaller caller, MergeRequest request) {
@@ -253,11 +254,12 @@ final class AuthorizingHistoryApi {
             require(caller, RequiredHistoryPermission.toWrite(allKeys(target)));
             require(caller, RequiredHistoryPermission.of(OBJECT_DELETE, allKeys(target)));
         }
+        ChangeOptions options = options(caller, request.getOptions(), target);
         return forward(
                 caller,
                 stub -> stub.merge(request.toBuilder()
                         .setTargetBucket(target.name().value())
-                        .setOptions(options(request.getOptions(), target))
+                        .setOptions(options)
                         .build()));
     }
 
@@ -519,10 +521,43 @@ final class AuthorizingHistoryApi {
                 .build();
     }
 
-    /** Only the default retention of the bucket applies, never one that the client has set. */
-    private ChangeOptions options(ChangeOptions requested, Bucket target) {
-        ChangeOptions.Builder options =
-                ChangeOptions.newBuilder().setDryRun(requested.getDryRun()).setPageToken(requested.getPageToken());
+    /** Refuses the options that would have no effect, among them those of later releases. */
+    private static void requireOnlyOptionsOfClients(ChangeOptions requested) {
+        ChangeOptions others = requested.toBuilder()
+                .clearDryRun()
+                .clearPageToken()
+                .clearKeepEncryption()
+                .build();
+        if (!others.equals(ChangeOptions.getDefaultInstance())) {
+            throw RefusalReason.INVALID_ARGUMENT.failure("the only options are dry_run, page_token and keep_encryption:"
+                    + " the settings of the bucket determine the retention of the objects and all restrictions");
+        }
+        if (!requested.getDryRun() && !requested.getPageToken().isEmpty()) {
+            throw RefusalReason.INVALID_ARGUMENT.failure("only a dry run has pages: set dry_run, or remove page_token");
+        }
+    }
+
+    /** Adds what the settings of the target demand of new objects, because only gateways interpret these settings. */
+    private ChangeOptions options(ApiCaller caller, ChangeOptions requested, Bucket target) {
+        requireOnlyOptionsOfClients(requested);
+        ChangeOptions.Builder options = requested.toBuilder();
+        if (requested.getKeepEncryption()) {
+            // Such a caller could also remove the setting for the time of the change.
+            require(caller, RequiredHistoryPermission.of(SET_ENCRYPTION, new Resource.OfBucket(target)));
+        } else {
+            if (BucketEncryption.defaultOf(target).isPresent()) {
+                options.addRestrictions(ChangeOptions.Restriction.NO_PLAIN_TEXT);
+            }
+            if (BucketEncryption.blocksCustomerKeys(target)) {
+                options.addRestrictions(ChangeOptions.Restriction.NO_CUSTOMER_KEYS);
+            }
+        }
+        BucketAccessControl control = authorizer.accessControlOf(target);
+        if (control.ignoresAcls()) {
+            options.addRestrictions(ChangeOptions.Restriction.NO_ACLS);
+        } else if (control.publicAccessBlock().blockPublicAcls()) {
+            options.addRestrictions(ChangeOptions.Restriction.NO_PUBLIC_ACLS);
+        }
         BucketObjectLock.of(target)
                 .flatMap(lock -> lock.retention(clock.instant()))
                 .ifPresent(retention -> options.setRetainUntil(ProtoTimestamps.message(retention.until()))

@@ -46,7 +46,7 @@ public final class ServiceFailureToS3ErrorConverter {
             case PRECONDITION_FAILED -> S3ErrorCode.PRECONDITION_FAILED;
             case NOT_MODIFIED -> S3ErrorCode.NOT_MODIFIED;
             case BUCKET_NOT_EMPTY -> S3ErrorCode.BUCKET_NOT_EMPTY;
-            case INVALID_BUCKET_STATE -> S3ErrorCode.INVALID_BUCKET_STATE;
+            case INVALID_BUCKET_STATE, ENCRYPTION_REFUSED -> S3ErrorCode.INVALID_BUCKET_STATE;
             case BUCKET_EXISTS -> S3ErrorCode.BUCKET_ALREADY_EXISTS;
             case BUCKET_ALREADY_OWNED -> S3ErrorCode.BUCKET_ALREADY_OWNED_BY_YOU;
             case METHOD_NOT_ALLOWED -> S3ErrorCode.METHOD_NOT_ALLOWED;

@@ -337,12 +337,38 @@ class AuthorizingHistoryApiTest {
                 .isEqualTo("AccessDenied");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "retain_until {seconds: 4000000000}",
+                "compliance_mode: true",
+                "restrictions: NO_ACLS",
+                "page_token: 'YQ'"
+            })
+    void optionsThatWouldHaveNoEffectAreRefused(String option) {
+        assertThatThrownBy(() -> call(app("acme", "*|*"), "Restore", "bucket: 'photos' options {" + option + "}"))
+                .hasMessageContaining("dry_run");
+        assertThat(metadata.methods).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Undelete, bucket: \"photos\"",
+        "Restore, bucket: \"other\" target_bucket: \"photos\"",
+        "Merge, bucket: \"draft\" target_bucket: \"photos\""
+    })
+    void keepingTheEncryptionNeedsThePermissionToChangeItInTheTarget(String method, String request) {
+        ApiCaller caller =
+                user(policy(ALLOW_ALL, statement("Deny", "s3:PutEncryptionConfiguration", "photos")), null, null);
+
+        assertThat(allows(caller, method, request)).isTrue();
+        assertThatThrownBy(() -> call(caller, method, request + " options {keep_encryption: true}"))
+                .hasMessageContaining("s3:PutEncryptionConfiguration");
+    }
+
     @Test
-    void tenantAndRetentionOfTheClientAreReplaced() {
-        call(
-                app("acme", "*|*"),
-                "Restore",
-                "bucket: 'photos' tenant_id: 'x' options {retain_until {seconds: 4000000000}}");
+    void gatewaySetsTheTenantAndTheRetention() {
+        call(app("acme", "*|*"), "Restore", "bucket: 'photos' tenant_id: 'x'");
         RestoreRequest plain = (RestoreRequest) metadata.requests.getLast();
         assertThat(plain.getTenantId()).isEqualTo(ACME.id().toString());
         assertThat(plain.getOptions().hasRetainUntil()).isFalse();

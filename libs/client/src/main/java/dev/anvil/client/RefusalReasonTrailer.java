@@ -16,6 +16,11 @@ public final class RefusalReasonTrailer {
         return reasonOf(failure).equals("OBJECT_LOCKED");
     }
 
+    /** Returns whether a restore or a merge was refused because of the encryption settings of the bucket. */
+    public static boolean isEncryptionRefused(StatusRuntimeException failure) {
+        return reasonOf(failure).equals("ENCRYPTION_REFUSED");
+    }
+
     /** Returns whether the gateway was reached, and has answered that a service or a drive is unavailable. */
     public static boolean isUnavailableBehindGateway(Throwable failure) {
         Metadata trailers = Status.trailersFromThrowable(failure);

@@ -18,5 +18,6 @@ public record DifferencePage(
     }
 
     /** The size is that in the second state, or in the first one if the object is deleted. */
-    public record Difference(String key, Kind kind, long size, boolean conflict) {}
+    public record Difference(
+            String key, Kind kind, long size, boolean conflict, boolean encryptionRefused, boolean grantsRemoved) {}
 }

@@ -73,10 +73,11 @@ public final class RestoreAndMergeExecutor {
     private DifferencePage previewStep(RestoreOrMergeRequest request, String from) {
         return inTurn(
                 previews,
-                jdbc -> jdbc.sql("select * from preview_change(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
+                jdbc -> jdbc.sql("select * from preview_change(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::text[])")
                         .params(request.parameters())
                         .param(SqlValues.pointInTime(request.target().at()))
                         .params(from, KEYS_PER_STEP)
+                        .param(request.restrictionNames())
                         .query(rows -> {
                             List<DifferencePage.Difference> found = new ArrayList<>();
                             while (rows.next() && rows.getString("kind") != null) {
@@ -84,7 +85,9 @@ public final class RestoreAndMergeExecutor {
                                         rows.getString("key"),
                                         DifferencePage.Kind.valueOf(rows.getString("kind")),
                                         rows.getLong("size"),
-                                        rows.getBoolean("conflict")));
+                                        rows.getBoolean("conflict"),
+                                        rows.getBoolean("encryption_refused"),
+                                        rows.getBoolean("grants_removed")));
                             }
                             return new DifferencePage(found, rows.getString("key"));
                         }));
@@ -106,13 +109,14 @@ public final class RestoreAndMergeExecutor {
         do {
             Optional<UUID> started = inTurn(
                     steps,
-                    jdbc -> jdbc.sql(
-                                    "select start_change(?, ?, ?, ?, ?, ?, ?, ?::smallint, ?::timestamptz, ?::bigint, ?::bigint)")
+                    jdbc -> jdbc.sql("select start_change(?, ?, ?, ?, ?, ?, ?, ?::smallint, ?::timestamptz,"
+                                    + " ?::bigint, ?::bigint, ?::text[])")
                             .params(request.parameters())
                             .param(retention == null ? null : LockAndEncryptionJsonCodec.number(retention.mode()))
                             .param(retention == null ? null : SqlValues.timestamp(retention.until()))
                             .param(limit.bytes())
                             .param(limit.objects())
+                            .param(request.restrictionNames())
                             .query(UUID.class)
                             .optional());
             if (started.isPresent()) {
@@ -141,7 +145,7 @@ public final class RestoreAndMergeExecutor {
             throw RefusalReason.INVALID_BUCKET_STATE.failure("the change was cancelled, and nothing was changed");
         }
         if (change.refusal() != null && !change.isRunning()) {
-            throw RefusalReason.QUOTA_EXCEEDED.failure(change.refusal());
+            throw change.refusalReason().failure(change.refusal());
         }
         return change;
     }

@@ -1,6 +1,7 @@
 package dev.anvil.metadata.history;
 
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.runtime.failure.RefusalReason;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the size of the added objects and of those that replace others
  * @param conflicts the first keys with a conflict
  * @param published when the change became visible
- * @param refusal the message if the change would exceed a quota
+ * @param refusal the message if the change would exceed a quota, or violate the encryption settings
+ * @param refusalReason has a meaning only with a refusal
  */
 public record RestoreOrMergeJob(
         UUID id,
@@ -28,7 +30,8 @@ public record RestoreOrMergeJob(
         long bytes,
         List<String> conflicts,
         @Nullable Instant published,
-        @Nullable String refusal) {
+        @Nullable String refusal,
+        RefusalReason refusalReason) {
     /** Named as in the table and in the contract. */
     public enum Kind {
         RESTORE,
@@ -63,6 +66,7 @@ public record RestoreOrMergeJob(
                 row.getLong("bytes"),
                 List.of((String[]) row.getArray("conflicts").getArray()),
                 SqlValues.instantOrNull(row, "published"),
-                row.getString("refusal"));
+                row.getString("refusal"),
+                RefusalReason.named(row.getString("refusal_reason")));
     }
 }

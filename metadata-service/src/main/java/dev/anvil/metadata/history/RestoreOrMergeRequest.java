@@ -21,24 +21,44 @@ public record RestoreOrMergeRequest(
         BucketId source,
         String prefix,
         boolean singleKey,
-        boolean overwrite) {
+        boolean overwrite,
+        List<Restriction> restrictions) {
+    /** What the settings of the target do not allow for new objects. Named as in the SQL and in the contract. */
+    public enum Restriction {
+        NO_PLAIN_TEXT,
+        NO_CUSTOMER_KEYS,
+        NO_PUBLIC_ACLS,
+        NO_ACLS
+    }
+
     /** The source is a bucket at a point in time. */
     public static RestoreOrMergeRequest restore(BucketId target, BucketId source, String prefix, boolean singleKey) {
-        return new RestoreOrMergeRequest(RestoreOrMergeJob.Kind.RESTORE, target, source, prefix, singleKey, true);
+        return new RestoreOrMergeRequest(
+                RestoreOrMergeJob.Kind.RESTORE, target, source, prefix, singleKey, true, List.of());
     }
 
     public static RestoreOrMergeRequest undelete(
             BucketId bucket, @Nullable PointInTime deletedAfter, String prefix, boolean singleKey) {
         BucketId source = new BucketId(bucket.value(), deletedAfter);
-        return new RestoreOrMergeRequest(RestoreOrMergeJob.Kind.UNDELETE, bucket, source, prefix, singleKey, true);
+        return new RestoreOrMergeRequest(
+                RestoreOrMergeJob.Kind.UNDELETE, bucket, source, prefix, singleKey, true, List.of());
     }
 
     public static RestoreOrMergeRequest merge(BucketId target, BucketId branch, boolean overwrite) {
-        return new RestoreOrMergeRequest(RestoreOrMergeJob.Kind.MERGE, target, branch, "", false, overwrite);
+        return new RestoreOrMergeRequest(RestoreOrMergeJob.Kind.MERGE, target, branch, "", false, overwrite, List.of());
     }
 
     public static RestoreOrMergeRequest extract(BucketId target, BucketId stagingBucket) {
-        return new RestoreOrMergeRequest(RestoreOrMergeJob.Kind.EXTRACT, target, stagingBucket, "", false, true);
+        return new RestoreOrMergeRequest(
+                RestoreOrMergeJob.Kind.EXTRACT, target, stagingBucket, "", false, true, List.of());
+    }
+
+    public RestoreOrMergeRequest with(List<Restriction> ofTarget) {
+        return new RestoreOrMergeRequest(kind, target, source, prefix, singleKey, overwrite, List.copyOf(ofTarget));
+    }
+
+    String[] restrictionNames() {
+        return restrictions.stream().map(Restriction::name).toArray(String[]::new);
     }
 
     /** Returns the first parameters of {@code start_change} and {@code preview_change}. */

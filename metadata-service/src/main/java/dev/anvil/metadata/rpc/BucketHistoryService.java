@@ -172,7 +172,8 @@ final class BucketHistoryService extends UnaryGrpcService {
     }
 
     private ChangeResponse execute(
-            RestoreOrMergeRequest change, ChangeOptions options, String action, Bucket target, String detail) {
+            RestoreOrMergeRequest request, ChangeOptions options, String action, Bucket target, String detail) {
+        RestoreOrMergeRequest change = request.with(read(options, HistoryProtoConverter::restrictions));
         if (options.getDryRun()) {
             return ChangeResponse.newBuilder()
                     .setDryRun(preview(change, options.getPageToken()))
@@ -182,7 +183,7 @@ final class BucketHistoryService extends UnaryGrpcService {
         UUID id = audit.attempt(
                 action,
                 target.name().value(),
-                detail,
+                options.getKeepEncryption() ? detail + ", keeping the encryption of the objects" : detail,
                 () -> changes.start(change, HistoryProtoConverter.retention(options), quotas.limitOf(target)));
         return ChangeResponse.newBuilder()
                 .setChange(HistoryProtoConverter.message(changes.await(target.id(), id, CHANGE_WAIT)))

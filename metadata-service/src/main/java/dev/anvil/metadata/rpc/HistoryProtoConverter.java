@@ -18,6 +18,7 @@ import dev.anvil.metadata.history.BranchStore;
 import dev.anvil.metadata.history.BucketHistoryStore;
 import dev.anvil.metadata.history.BucketSnapshotStore;
 import dev.anvil.metadata.history.DifferencePage;
+import dev.anvil.metadata.history.RestoreOrMergeRequest;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.PointInTime;
@@ -25,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +79,7 @@ final class HistoryProtoConverter {
                         .setKey(difference.key())
                         .setKind(Difference.Kind.valueOf(difference.kind().name()))
                         .setSize(difference.size())
-                        .setConflict(difference.conflict())));
+                        .setConflict(difference.conflict()).setEncryptionRefused(difference.encryptionRefused()).setGrantsRemoved(difference.grantsRemoved())));
         String next = page.next();
         if (next != null) {
             message.setNextPageToken(Base64.getUrlEncoder().encodeToString(next.getBytes(StandardCharsets.UTF_8)));
@@ -131,6 +133,13 @@ final class HistoryProtoConverter {
                 .setDeleted(message(bucket.deleted()))
                 .setExpires(message(bucket.expires()))
                 .build();
+    }
+
+    /** Throws for a restriction of a later release, which must not be ignored. */
+    static List<RestoreOrMergeRequest.Restriction> restrictions(ChangeOptions options) {
+        return options.getRestrictionsList().stream()
+                .map(restriction -> RestoreOrMergeRequest.Restriction.valueOf(restriction.name()))
+                .toList();
     }
 
     static @Nullable Retention retention(ChangeOptions options) {

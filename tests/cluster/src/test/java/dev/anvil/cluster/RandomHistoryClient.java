@@ -94,7 +94,7 @@ final class RandomHistoryClient {
                             == 200;
         }
         Outcome outcome = prepared
-                ? await(requests.call(branch, "Merge", Map.of("overwrite", random.nextBoolean())))
+                ? await(requests.call(branch, "Merge", Map.of("overwrite", random.nextBoolean(), "options", options())))
                         .outcome()
                 : Outcome.REFUSED;
         objects.forEach(object -> end(object, outcome));
@@ -120,8 +120,10 @@ final class RandomHistoryClient {
         }
         // Also if the snapshot has the key now, a purge can remove it.
         Attempt deletion = history.begin(site, creation.target()).with(CONTENT, Attempt.DELETE_MARKER);
-        Result result =
-                await(requests.call(bucket, "Restore", Map.of("at", snapshot.get(), "prefix", key, "singleKey", true)));
+        Result result = await(requests.call(
+                bucket,
+                "Restore",
+                Map.of("at", snapshot.get(), "prefix", key, "singleKey", true, "options", options())));
         if (past.status() == 200) {
             end(creation, result.outcomeFor("added", "replaced"));
         }
@@ -138,7 +140,8 @@ final class RandomHistoryClient {
     /** Learns the content that has returned from the history, and expects it in the present. */
     void undelete(String key) throws IOException {
         Attempt attempt = newClone(key);
-        Result result = await(requests.call(bucket, "Undelete", Map.of("prefix", key, "singleKey", true)));
+        Result result = await(
+                requests.call(bucket, "Undelete", Map.of("prefix", key, "singleKey", true, "options", options())));
         attempt.end(result.outcomeFor("added"));
         if (attempt.outcome() != Outcome.DONE) {
             return;
@@ -166,6 +169,11 @@ final class RandomHistoryClient {
         } else {
             attempt.end(outcome);
         }
+    }
+
+    /** Other clients switch the default encryption on and off, so some changes are refused without this option. */
+    private Map<String, Boolean> options() {
+        return Map.of("keepEncryption", random.nextBoolean());
     }
 
     private List<Attempt> newObjects(List<String> keys) {

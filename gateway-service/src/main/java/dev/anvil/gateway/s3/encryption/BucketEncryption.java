@@ -52,9 +52,13 @@ public record BucketEncryption(
         return SETTINGS.of(bucket).flatMap(BucketEncryption::byDefault);
     }
 
+    public static boolean blocksCustomerKeys(Bucket bucket) {
+        return SETTINGS.of(bucket).flatMap(BucketEncryption::blockedType).equals(Optional.of(BlockedType.SSE_C));
+    }
+
     /** Refuses content that is encrypted with a key of the client, if the bucket blocks it. */
     static void requireCustomerKeysAllowed(Bucket bucket) {
-        if (SETTINGS.of(bucket).flatMap(BucketEncryption::blockedType).equals(Optional.of(BlockedType.SSE_C))) {
+        if (blocksCustomerKeys(bucket)) {
             throw new S3ErrorException(
                     S3ErrorCode.ACCESS_DENIED,
                     "The bucket " + bucket.name() + " blocks uploads with customer-provided keys (SSE-C)."

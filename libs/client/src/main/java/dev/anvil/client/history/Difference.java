@@ -5,8 +5,11 @@ package dev.anvil.client.history;
  *
  * @param size the size in the second state, or in the first one if the object is deleted
  * @param conflict in a merge: whether the target has changed the key as well
+ * @param encryptionRefused whether the bucket does not allow the encryption of the object, which stops the change
+ * @param grantsRemoved whether the object returns without the grants that the bucket now blocks
  */
-public record Difference(String key, Kind kind, long size, boolean conflict) {
+public record Difference(
+        String key, Kind kind, long size, boolean conflict, boolean encryptionRefused, boolean grantsRemoved) {
     /** What the second state has done with the object. */
     public enum Kind {
         ADDED,
@@ -23,6 +26,8 @@ public record Difference(String key, Kind kind, long size, boolean conflict) {
                     case DELETED -> Kind.DELETED;
                 },
                 message.getSize(),
-                message.getConflict());
+                message.getConflict(),
+                message.getEncryptionRefused(),
+                message.getGrantsRemoved());
     }
 }

@@ -20,7 +20,7 @@ public final class DifferencePages {
      * The totals of a comparison, and its first differences.
      *
      * @param bytes the size of the added objects and of those that replace others
-     * @param differences the conflicts, then the other differences, each in the order of their keys
+     * @param differences those that stop the change, then the others, each in the order of their keys
      * @param complete whether the totals include all pages
      */
     public record Summary(
@@ -30,6 +30,8 @@ public final class DifferencePages {
             long bytes,
             long deletedBytes,
             long conflicts,
+            long encryptionRefused,
+            long grantsRemoved,
             List<Difference> differences,
             boolean complete) {
         public Summary {
@@ -49,7 +51,7 @@ public final class DifferencePages {
     /**
      * Reads the pages, and keeps only a limited number of their differences.
      *
-     * @param maxListed the number of differences to keep; conflicts are kept first
+     * @param maxListed the number of differences to keep; those that stop the change are kept first
      * @param proceed gets the number of differences so far before each further page, and returns whether to read it
      */
     public Summary summarize(int maxListed, LongPredicate proceed) {
@@ -59,6 +61,8 @@ public final class DifferencePages {
         long bytes = 0;
         long deletedBytes = 0;
         long conflicts = 0;
+        long encryptionRefused = 0;
+        long grantsRemoved = 0;
         List<Difference> conflicting = new ArrayList<>();
         List<Difference> others = new ArrayList<>();
         String token = "";
@@ -77,7 +81,10 @@ public final class DifferencePages {
                     bytes += difference.size();
                 }
                 conflicts += difference.conflict() ? 1 : 0;
-                List<Difference> listed = difference.conflict() ? conflicting : others;
+                encryptionRefused += difference.encryptionRefused() ? 1 : 0;
+                grantsRemoved += difference.grantsRemoved() ? 1 : 0;
+                List<Difference> listed =
+                        difference.conflict() || difference.encryptionRefused() ? conflicting : others;
                 if (listed.size() < maxListed) {
                     listed.add(difference);
                 }
@@ -91,6 +98,8 @@ public final class DifferencePages {
                 bytes,
                 deletedBytes,
                 conflicts,
+                encryptionRefused,
+                grantsRemoved,
                 Stream.concat(conflicting.stream(), others.stream())
                         .limit(maxListed)
                         .toList(),

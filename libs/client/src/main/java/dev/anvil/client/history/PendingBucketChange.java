@@ -16,6 +16,14 @@ public final class PendingBucketChange {
         this.progress = progress;
     }
 
+    /** With {@code keep}, the change accepts objects whose encryption the bucket does not allow for new ones. */
+    public PendingBucketChange keepingEncryption(boolean keep) {
+        return new PendingBucketChange(
+                options -> request.apply(
+                        options.toBuilder().setKeepEncryption(keep).build()),
+                progress);
+    }
+
     /** Returns the differences that the change would make. */
     public DifferencePages dryRun() {
         return new DifferencePages(token -> request.apply(ChangeOptions.newBuilder()

@@ -43,9 +43,11 @@ class DifferencePagesTest {
                         110,
                         5,
                         1,
+                        0,
+                        0,
                         List.of(
-                                new Difference("c", Difference.Kind.REPLACED, 100, true),
-                                new Difference("a", Difference.Kind.ADDED, 10, false)),
+                                new Difference("c", Difference.Kind.REPLACED, 100, true, false, false),
+                                new Difference("a", Difference.Kind.ADDED, 10, false, false, false)),
                         true));
     }
 

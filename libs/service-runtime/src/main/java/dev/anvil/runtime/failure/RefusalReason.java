@@ -44,6 +44,7 @@ public enum RefusalReason {
     BUCKET_ALREADY_OWNED(Kind.CONFLICT, "the tenant already owns this bucket"),
     BUCKET_NOT_EMPTY(Kind.PRECONDITION, "the bucket is not empty"),
     INVALID_BUCKET_STATE(Kind.PRECONDITION, "the settings of the bucket do not allow this"),
+    ENCRYPTION_REFUSED(Kind.PRECONDITION, "the bucket does not allow the encryption that the objects have"),
     TOO_MANY_BUCKETS(Kind.EXHAUSTED, "the tenant has reached its maximum number of buckets"),
     QUOTA_EXCEEDED(Kind.EXHAUSTED, "the quota of the bucket or its tenant is exceeded"),
 

@@ -936,6 +936,22 @@ class ConsoleIT {
     }
 
     @Test
+    void restoreOfUnencryptedFilesIntoABucketWithEncryptionNeedsConsent() {
+        SampleData data = createPlainBucket("stricter", "a.txt");
+        String before = data.now("stricter");
+        data.delete("stricter", List.of("a.txt"));
+        data.post("/buckets/stricter/settings/encryption", "algorithm", "AES256");
+
+        page.navigate("/buckets/stricter?at=" + before);
+        click("Restore the bucket");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("1 not encrypted as required");
+        clickInDialog("Restore");
+        clickInDialog("Accept");
+
+        assertThat(page.getByText("Restored 1 file")).isVisible();
+    }
+
+    @Test
     void pastCanBeBrowsedDownloadedAndRestored() throws IOException {
         SampleData data = createPlainBucket("earlier", "docs/a.txt", "docs/b.txt");
         String before = data.now("earlier");
