@@ -32,7 +32,7 @@ begin
     c.source_at := case
         when p_kind <> 'UNDELETE' then resolve_time(p_source, p_at)
         when p_at collate "C" >= 'a' then resolve_time(p_source, p_at)
-        else coalesce(p_at::timestamptz, '-infinity') end;
+        else require_reliable_time(p_source, coalesce(p_at::timestamptz, '-infinity')) end;
     c.overwrite := p_overwrite;
     return c;
 end $$;
@@ -103,6 +103,9 @@ begin
             if hiding.delete_marker and since_of(hiding) <= p_after then
                 return null;
             end if;
+        elsif p_bucket.unreliable_times @> former.until
+                and has_unordered_deletions(p_bucket.bucket_id, p_key, p_bucket.unreliable_times) then
+            return null;
         end if;
     end if;
     if last.key is null and p_bucket.base_id is not null
@@ -176,6 +179,9 @@ declare
     former object_version;
     allowed object_version;
 begin
+    if c.kind = 'UNDELETE' then
+        source_bucket.unreliable_times := unreliable_times_of(c.source_id);
+    end if;
     for i in 1 .. cardinality(keys) loop
         key := keys[i];
         present := in_target[i];

@@ -47,7 +47,7 @@ begin
             'the history of the bucket begins at %s, so its state at %s is unknown: choose a later time or a snapshot',
             time_text(resolved + interval '999999 microseconds'), time_text(p_at::timestamptz)));
     end if;
-    return p_at::timestamptz;
+    return require_reliable_time(p_bucket, p_at::timestamptz);
 end $$;
 
 -- The state of a bucket at a time: the staged rows of a change that was published by then, its own rows, and those of

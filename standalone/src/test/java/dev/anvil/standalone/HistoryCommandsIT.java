@@ -20,6 +20,7 @@ import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -37,9 +38,11 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Grant;
+import software.amazon.awssdk.services.s3.model.OwnershipControlsRule;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
+import software.amazon.awssdk.services.s3.model.Tag;
 
 /** The commands for the history of buckets, with an S3 client that makes the mistakes and checks the results. */
 @ExtendWith(SharedInstance.class)
@@ -155,21 +158,36 @@ class HistoryCommandsIT {
         anvil("bucket snapshot create stricter plain");
         anvil("bucket branch create stricter stricter-next");
         put("stricter-next", "merged", "new");
-        s3.putObjectTagging(tag -> tag.bucket("stricter-next").key("tagged").tagging(tags -> tags.tagSet(one -> one.key("a").value("b"))));
+        s3.putObjectTagging(tag -> tag.bucket("stricter-next")
+                .key("tagged")
+                .tagging(tags -> tags.tagSet(Tag.builder().key("a").value("b").build())));
         delete("stricter", "deleted");
         ServerSideEncryptionRule rule = ServerSideEncryptionRule.builder()
-                .applyServerSideEncryptionByDefault(byDefault -> byDefault.sseAlgorithm("AES256")).build();
+                .applyServerSideEncryptionByDefault(byDefault -> byDefault.sseAlgorithm("AES256"))
+                .build();
         s3.putBucketEncryption(put -> put.bucket("stricter").serverSideEncryptionConfiguration(all -> all.rules(rule)));
 
-        for (String command : List.of("object undelete stricter/deleted", "bucket restore stricter --to plain", "bucket merge stricter-next")) {
+        for (String command : List.of(
+                "object undelete stricter/deleted",
+                "bucket restore stricter --to plain",
+                "bucket merge stricter-next")) {
             assertThat(refused(command + " --dry-run")).contains("added, ENCRYPTION REFUSED", "do not allow 1 object");
             assertThat(refused(command)).contains("are not encrypted", "--keep-encryption");
         }
         assertThat(content("stricter")).containsOnlyKeys("tagged");
 
-        s3.copyObject(copy -> copy.sourceBucket("stricter-next").sourceKey("merged").destinationBucket("stricter-next").destinationKey("merged").serverSideEncryption("AES256"));
+        s3.copyObject(copy -> copy.sourceBucket("stricter-next")
+                .sourceKey("merged")
+                .destinationBucket("stricter-next")
+                .destinationKey("merged")
+                .serverSideEncryption("AES256"));
         anvil("bucket merge stricter-next");
-        assertThat(s3.copyObject(copy -> copy.sourceBucket("stricter--at-plain").sourceKey("deleted").destinationBucket("stricter").destinationKey("copied")).serverSideEncryptionAsString()).isEqualTo("AES256");
+        assertThat(s3.copyObject(copy -> copy.sourceBucket("stricter--at-plain")
+                                .sourceKey("deleted")
+                                .destinationBucket("stricter")
+                                .destinationKey("copied"))
+                        .serverSideEncryptionAsString())
+                .isEqualTo("AES256");
         anvil("object undelete stricter/deleted --keep-encryption");
         assertThat(content("stricter")).containsOnlyKeys("tagged", "merged", "copied", "deleted");
         assertThat(anvil("admin audit")).contains("stricter/deleted, keeping the encryption");
@@ -183,17 +201,23 @@ class HistoryCommandsIT {
         }
         anvil("bucket snapshot create closed open");
         List.of("public-read", "authenticated-read").forEach(key -> delete("closed", key));
-        s3.putPublicAccessBlock(put -> put.bucket("closed").publicAccessBlockConfiguration(block -> block.blockPublicAcls(true)));
+        s3.putPublicAccessBlock(
+                put -> put.bucket("closed").publicAccessBlockConfiguration(block -> block.blockPublicAcls(true)));
 
         assertThat(anvil("bucket restore closed --to open --dry-run")).contains("2 objects would return without");
         anvil("object undelete closed/public-read");
         assertThat(anvil("bucket restore closed --to open")).contains("1 added and 0 replaced");
         assertThat(grants("closed", "public-read")).containsExactly("FULL_CONTROL");
         assertThat(grants("closed", "authenticated-read")).containsExactly("FULL_CONTROL");
-        assertThat(grants("closed", "public-read-write")).as("an object that has not changed").contains("READ");
+        assertThat(grants("closed", "public-read-write"))
+                .as("an object that has not changed")
+                .contains("READ");
 
         s3.deletePublicAccessBlock(delete -> delete.bucket("closed"));
-        s3.putBucketOwnershipControls(put -> put.bucket("closed").ownershipControls(all -> all.rules(rule -> rule.objectOwnership("BucketOwnerEnforced"))));
+        s3.putBucketOwnershipControls(put -> put.bucket("closed")
+                .ownershipControls(all -> all.rules(OwnershipControlsRule.builder()
+                        .objectOwnership("BucketOwnerEnforced")
+                        .build())));
         delete("closed", "public-read-write");
         anvil("object undelete closed/public-read-write");
         s3.deleteBucketOwnershipControls(delete -> delete.bucket("closed"));
@@ -201,19 +225,28 @@ class HistoryCommandsIT {
     }
 
     private List<String> grants(String bucket, String key) {
-        return s3.getObjectAcl(get -> get.bucket(bucket).key(key)).grants().stream().map(Grant::permissionAsString).toList();
+        return s3.getObjectAcl(get -> get.bucket(bucket).key(key)).grants().stream()
+                .map(Grant::permissionAsString)
+                .toList();
     }
 
     @Test
     void objectsWithKeysOfClientsDoNotReturnToABucketThatBlocksThem() throws Exception {
         create("own-keys", Map.of("plain", "a"));
         byte[] key = new byte[32];
-        String digest = Base64.getEncoder().encodeToString(MessageDigest.getInstance("MD5").digest(key));
-        s3.putObject(put -> put.bucket("own-keys").key("sealed").sseCustomerAlgorithm("AES256")
-                .sseCustomerKey(Base64.getEncoder().encodeToString(key)).sseCustomerKeyMD5(digest), RequestBody.fromString("a"));
+        String digest = Base64.getEncoder()
+                .encodeToString(MessageDigest.getInstance("MD5").digest(key));
+        s3.putObject(
+                put -> put.bucket("own-keys")
+                        .key("sealed")
+                        .sseCustomerAlgorithm("AES256")
+                        .sseCustomerKey(Base64.getEncoder().encodeToString(key))
+                        .sseCustomerKeyMD5(digest),
+                RequestBody.fromString("a"));
         List.of("plain", "sealed").forEach(each -> delete("own-keys", each));
         ServerSideEncryptionRule rule = ServerSideEncryptionRule.builder()
-                .blockedEncryptionTypes(types -> types.encryptionTypeWithStrings("SSE-C")).build();
+                .blockedEncryptionTypes(types -> types.encryptionTypeWithStrings("SSE-C"))
+                .build();
         s3.putBucketEncryption(put -> put.bucket("own-keys").serverSideEncryptionConfiguration(all -> all.rules(rule)));
 
         assertThat(refused("object undelete --recursive own-keys")).contains("SSE-C");
@@ -223,17 +256,35 @@ class HistoryCommandsIT {
     }
 
     @Test
+    void timesAfterAWrongClockAreRefusedAndExplained() throws Exception {
+        create("misdated", Map.of("k", "before"));
+        anvil("bucket snapshot create misdated during-the-jump");
+        executeSql("""
+                update bucket set cut = cut + '2 hours'
+                where bucket_id = (select bucket_id from snapshot where name = 'during-the-jump')""");
+        put("misdated", "k", "after");
+
+        assertThat(refused("bucket restore misdated --to " + Instant.now())).contains("clock of the database");
+        assertThat(anvil("bucket history misdated")).containsPattern("except .* clock of the database");
+        undo(anvil("bucket restore misdated --to during-the-jump"));
+        assertThat(content("misdated")).isEqualTo(Map.of("k", "after"));
+    }
+
+    private void executeSql(String sql) throws Exception {
+        PostgresUrl url = PostgresUrl.parse("REGIONAL_DATABASE_URL", up.value("REGIONAL_DATABASE_URL"));
+        try (Connection connection = DriverManager.getConnection(url.jdbcUrl(), url.user(), url.password());
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    @Test
     void massDeletionIsReportedWithTheCommandThatUndoesIt() throws Exception {
         Map<String, String> objects = IntStream.range(0, 120).boxed().collect(Collectors.toMap(i -> "k" + i, _ -> "a"));
         create("emptied", objects);
         objects.keySet().forEach(key -> delete("emptied", key));
         // The upkeep would do this within half a minute.
-        PostgresUrl url = PostgresUrl.parse("REGIONAL_DATABASE_URL", up.value("REGIONAL_DATABASE_URL"));
-        try (Connection connection = DriverManager.getConnection(url.jdbcUrl(), url.user(), url.password());
-                Statement statement = connection.createStatement()) {
-            statement.execute(
-                    "begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
-        }
+        executeSql("begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
 
         String output = anvil("bucket history emptied");
         assertThat(output).contains("warning: 120 objects were deleted or overwritten");

@@ -65,7 +65,9 @@ public final class PointInTimeConverter implements ITypeConverter<PointInTime> {
         } catch (DateTimeException | IllegalArgumentException _) {
             throw new TypeConversionException("'" + argument + "' is not a point in time: write for example " + FORMS);
         }
+        // The command that undoes a change has the compact form, and may be far ahead after a wrong clock.
         if (point instanceof PointInTime.Time(Instant time)
+                && !text.equals(point.toString())
                 && time.isAfter(clock.instant().plus(CLOCK_TOLERANCE))) {
             throw new TypeConversionException("'" + argument + "' is in the future: it is "
                     + LocalDateTime.now(clock).truncatedTo(ChronoUnit.MINUTES) + " in the time zone "

@@ -104,6 +104,13 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                         + (state.defaultRetention() ? " (the default)" : ""));
         if (state.isOn()) {
             table.row("can be restored to", "any time since " + HistoryOutputFormatter.earliestTime(state.earliest()));
+            for (BucketHistory.UnreliablePeriod period : state.unreliablePeriods()) {
+                table.row(
+                        "  except",
+                        HistoryOutputFormatter.time(period.start()) + " to "
+                                + HistoryOutputFormatter.earliestTime(period.end())
+                                + ", because the clock of the database was wrong; snapshots are exact");
+            }
         }
         return table.row("size of the history", new HumanReadableBytes(state.historyBytes()))
                 .row("  only for snapshots and branches", new HumanReadableBytes(state.snapshotBytes()))

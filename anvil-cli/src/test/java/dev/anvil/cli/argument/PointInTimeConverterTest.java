@@ -69,6 +69,11 @@ class PointInTimeConverterTest {
     }
 
     @Test
+    void printedTimeOfAnUndoIsAcceptedAlsoInTheFuture() {
+        assertThat(argument.convert("20271227t062920255554z")).hasToString("20271227t062920255554z");
+    }
+
+    @Test
     void futureIsRefusedWithTheLocalTime() {
         assertThatThrownBy(() -> argument.convert("today 18:00"))
                 .hasMessageContaining("2026-10-26T10:30 in the time zone Europe/Zurich");

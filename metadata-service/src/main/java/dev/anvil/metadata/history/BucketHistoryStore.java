@@ -26,6 +26,7 @@ import org.springframework.stereotype.Component;
 public final class BucketHistoryStore {
     private static final int ROWS_PER_PURGE = 200;
     private static final int MAX_REPORTED_BRANCHES = 100;
+    private static final int MAX_REPORTED_PERIODS = 20;
 
     private static final String REMOVED_OBJECTS = """
             (select sum(objects) from removal_count r
@@ -46,6 +47,9 @@ public final class BucketHistoryStore {
 
     /** Clients have deleted or overwritten unusually many objects since this time, which is still in the history. */
     public record MassDeletion(BucketId bucket, Instant started, long objects) {}
+
+    /** The times in this period are refused, because the clock of the catalogue was wrong. */
+    public record UnreliablePeriod(Instant start, Instant end) {}
 
     private final RegionalDatabase database;
     private final Duration defaultRetention;
@@ -78,6 +82,22 @@ public final class BucketHistoryStore {
                 earliest,
                 SqlValues.instant(row, "now"),
                 deletion != null && deletion.isAfter(earliest) ? massDeletion(row, index) : null);
+    }
+
+    /** Returns the last unreliable periods within the history, the newest first. */
+    public List<UnreliablePeriod> unreliablePeriods(BucketId bucket) {
+        return database.list(
+                (row, _) -> new UnreliablePeriod(SqlValues.instant(row, "lower"), SqlValues.instant(row, "upper")),
+                """
+                select lower(times), upper(times) from bucket, unnest(unreliable_times_of(bucket_id)) as times
+                where bucket_id = ? and upper(times) >= history_from order by times desc limit ?""",
+                bucket.value(),
+                MAX_REPORTED_PERIODS);
+    }
+
+    /** Records the unreliable periods of all buckets, which can be recognized only until the clock has caught up. */
+    void checkClock() {
+        database.call("select check_clock()");
     }
 
     /** Returns the latest mass deletions of all buckets that can still be undone. */

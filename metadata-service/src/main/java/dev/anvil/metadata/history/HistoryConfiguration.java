@@ -17,6 +17,7 @@ import org.springframework.context.annotation.Configuration;
 @EnableConfigurationProperties(HistorySettings.class)
 class HistoryConfiguration {
     private static final Duration SHORT_PAUSE = Duration.ofMillis(10);
+    private static final Duration CLOCK_CHECK_INTERVAL = Duration.ofSeconds(10);
 
     /** The usage of buckets is reported about as often. */
     private static final int PAUSES_PER_REPORT = 6;
@@ -35,6 +36,11 @@ class HistoryConfiguration {
     @Bean
     BackgroundTask runningChanges(RestoreAndMergeExecutor changes, HistorySettings settings) {
         return whileWorkRemains("restores-and-merges", settings, changes::continueRunning);
+    }
+
+    @Bean
+    BackgroundTask clockCheck(BucketHistoryStore histories) {
+        return BackgroundTask.every(CLOCK_CHECK_INTERVAL, "clock-check", histories::checkClock);
     }
 
     @Bean

@@ -110,6 +110,9 @@ final class BucketHistoryService extends UnaryGrpcService {
         changes.list(bucket).stream()
                 .filter(change -> change.refusal() == null)
                 .forEach(change -> history.addChanges(HistoryProtoConverter.message(change)));
+        histories
+                .unreliablePeriods(bucket)
+                .forEach(period -> history.addUnreliablePeriods(HistoryProtoConverter.message(period)));
         branches.describe(bucket).ifPresent(branch -> history.setBranch(HistoryProtoConverter.message(branch)));
         return history.build();
     }

@@ -10,6 +10,7 @@ import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.MassDeletion;
 import dev.anvil.api.v1.Snapshot;
 import dev.anvil.api.v1.SnapshotSchedule;
+import dev.anvil.api.v1.UnreliablePeriod;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
@@ -79,7 +80,9 @@ final class HistoryProtoConverter {
                         .setKey(difference.key())
                         .setKind(Difference.Kind.valueOf(difference.kind().name()))
                         .setSize(difference.size())
-                        .setConflict(difference.conflict()).setEncryptionRefused(difference.encryptionRefused()).setGrantsRemoved(difference.grantsRemoved())));
+                        .setConflict(difference.conflict())
+                        .setEncryptionRefused(difference.encryptionRefused())
+                        .setGrantsRemoved(difference.grantsRemoved())));
         String next = page.next();
         if (next != null) {
             message.setNextPageToken(Base64.getUrlEncoder().encodeToString(next.getBytes(StandardCharsets.UTF_8)));
@@ -102,6 +105,13 @@ final class HistoryProtoConverter {
         setIfPresent(snapshot.lockedUntil(), message::setLockedUntil);
         setIfPresent(snapshot.expires(), message::setExpires);
         return message.build();
+    }
+
+    static UnreliablePeriod message(BucketHistoryStore.UnreliablePeriod period) {
+        return UnreliablePeriod.newBuilder()
+                .setStart(message(period.start()))
+                .setEnd(message(period.end()))
+                .build();
     }
 
     static SnapshotSchedule message(BucketSnapshotStore.Schedule schedule) {

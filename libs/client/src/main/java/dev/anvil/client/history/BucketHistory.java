@@ -27,6 +27,7 @@ public record BucketHistory(
         List<SnapshotSchedule> schedules,
         @Nullable Branch branch,
         List<BucketChangeInfo> changes,
+        List<UnreliablePeriod> unreliablePeriods,
         @Nullable MassDeletion massDeletion) {
     /**
      * Clients have deleted or overwritten unusually many objects.
@@ -35,7 +36,11 @@ public record BucketHistory(
      */
     public record MassDeletion(String undoAt, Instant started, long objects) {}
 
+    /** The times in this period are refused, because the clock of the catalogue was wrong. */
+    public record UnreliablePeriod(Instant start, Instant end) {}
+
     public BucketHistory {
+        unreliablePeriods = List.copyOf(unreliablePeriods);
         schedules = List.copyOf(schedules);
         changes = List.copyOf(changes);
     }
@@ -57,6 +62,11 @@ public record BucketHistory(
                 message.getSchedulesList().stream().map(SnapshotSchedule::of).toList(),
                 message.hasBranch() ? Branch.of(message.getBranch()) : null,
                 message.getChangesList().stream().map(BucketChangeInfo::of).toList(),
+                message.getUnreliablePeriodsList().stream()
+                        .map(period -> new UnreliablePeriod(
+                                TimeProtoConverter.instant(period.getStart()),
+                                TimeProtoConverter.instant(period.getEnd())))
+                        .toList(),
                 message.hasMassDeletion()
                         ? new MassDeletion(
                                 deletion.getUndoAt(),
