@@ -187,14 +187,15 @@ begin
             check_preconditions(
                 is_object(present), present.etag, present.modified, present.size, put.if_match, put.if_none_match,
                 null, put.if_unmodified_since, null),
-            check_replica(put.bucket_id, put.key, put.extras, put.size, put.etag),
+            check_replica(put.bucket_id, put.key, put.extras),
             check_id_ages(put.oldest, put.newest, p_commit_age));
         -- True if no blob was inserted: the object is empty, the commit is refused, or it was sent before.
         may_be_repeated := put.blob_id is null or outcome is not null;
         if not may_be_repeated then
-            insert into blob (blob_id, length, born, refs, unit_bytes, data, parity, state, placement)
+            insert into blob (blob_id, length, born, refs, unit_bytes, data, parity, state, placement, sha256)
             values (
-                put.blob_id, put.length, modified, 1, put.unit_bytes, put.data, put.parity, 1, put.placement)
+                put.blob_id, put.length, modified, 1, put.unit_bytes, put.data, put.parity, 1, put.placement,
+                decode(put.extras ->> 'sha256', 'hex'))
             on conflict (blob_id) do nothing;
             may_be_repeated := not found;
         end if;

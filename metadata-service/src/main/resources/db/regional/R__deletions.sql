@@ -103,8 +103,7 @@ begin
             fresh.version_id := p_marker;
             fresh.modified := p_original;
             -- A delete marker has no settings to merge, so it need not be sent again.
-            if check_replica(
-                    p_bucket, p_key, to_jsonb(fresh) || jsonb_build_object('restores', p_restores), 0, '')
+            if check_replica(p_bucket, p_key, to_jsonb(fresh) || jsonb_build_object('restores', p_restores))
                     is not null then
                 outcome := 'PRECONDITION_FAILED';
                 return;

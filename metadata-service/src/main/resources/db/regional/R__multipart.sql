@@ -21,11 +21,14 @@ begin
         p_checksum_full_object, p_extras);
 end $$;
 
+drop function if exists commit_part(
+    uuid, text, text, integer, bigint, text, jsonb, uuid, bigint, smallint, smallint, integer, bytea, bytea, boolean,
+    timestamptz, timestamptz, interval, interval);
 create or replace function commit_part(
     p_bucket uuid, p_key text, p_upload text, p_part integer, p_size bigint, p_etag text, p_checksums jsonb,
     p_blob uuid, p_length bigint, p_data smallint, p_parity smallint, p_unit_bytes integer, p_placement bytea,
     p_strays bytea, p_repair boolean, p_oldest timestamptz, p_newest timestamptz, p_commit_age interval,
-    p_reclaim_delay interval,
+    p_reclaim_delay interval, p_sha256 bytea default null,
     out outcome text, out modified timestamptz
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
@@ -57,8 +60,8 @@ begin
     end if;
     modified := catalogue_clock();
     if p_blob is not null then
-        insert into blob (blob_id, length, born, refs, unit_bytes, data, parity, state, placement)
-        values (p_blob, p_length, modified, 1, p_unit_bytes, p_data, p_parity, 1, p_placement);
+        insert into blob (blob_id, length, born, refs, unit_bytes, data, parity, state, placement, sha256)
+        values (p_blob, p_length, modified, 1, p_unit_bytes, p_data, p_parity, 1, p_placement, p_sha256);
         if p_strays is not null then
             perform record_stray_shards(p_blob, p_strays);
         end if;
@@ -133,11 +136,15 @@ begin
     select * into present from object_version o where o.bucket_id = p_bucket and o.key = p_key and o.latest;
     select u.key, u.attributes, u.tags, u.extras into fresh.key, fresh.attributes, fresh.tags, extras
     from upload u where u.bucket_id = p_bucket and u.upload_id = p_upload;
+    if p_original_modified is not null then
+        -- The time decides which object from before versioning a replica is, so the check has to see it.
+        extras := extras || jsonb_build_object('modified', p_original_modified);
+    end if;
     outcome := coalesce(
         check_preconditions(
             present.key is not null and not present.delete_marker, present.etag, present.modified, present.size,
             p_if_match, p_if_none_match, null, p_if_unmodified_since, null),
-        check_replica(p_bucket, p_key, extras, p_size, p_etag),
+        check_replica(p_bucket, p_key, extras),
         'OK');
     if outcome <> 'OK' then
         return;
@@ -163,7 +170,6 @@ begin
     if extras is not null then
         fresh := jsonb_populate_record(fresh, extras);
     end if;
-    fresh.modified := coalesce(p_original_modified, fresh.modified);
     fresh := place_version(versioning, present, fresh, '{}', unused, p_reclaim_delay);
     delete from upload_part p where p.bucket_id = p_bucket and p.upload_id = p_upload;
     update upload u set

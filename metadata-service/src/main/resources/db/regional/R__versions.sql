@@ -114,14 +114,13 @@ begin
 end $$;
 
 drop function if exists is_stored_replica(uuid, text, jsonb);
+drop function if exists check_replica(uuid, text, jsonb, bigint, text);
 
 -- Why a replica with these columns cannot be stored: null, or the outcome. If it arrived twice at the same time, it has
 -- to be sent again, so that its settings are merged. Of the versions from before versioning, which have the same id,
--- the newest one counts, and buckets that never had versioning can take them as well. Lost content is only replaced by
--- the same one.
-create or replace function check_replica(
-    p_bucket uuid, p_key text, p_extras jsonb, p_size bigint, p_etag text
-) returns text
+-- the newest one counts, and buckets that never had versioning can take them as well. restore_content checks the
+-- content of a repair.
+create or replace function check_replica(p_bucket uuid, p_key text, p_extras jsonb) returns text
 language plpgsql stable as $$
 declare
     replica uuid := (p_extras ->> 'version_id')::uuid;
@@ -137,16 +136,12 @@ begin
         return 'INVALID_BUCKET_STATE';
     end if;
     stored := find_version(p_bucket, p_key, replica);
-    if stored.key is not null and (replica <> null_version() or stored.modified = written) then
-        return case
-            when p_extras ? 'lost_blob' then
-                -- Another replica may have replaced the lost blob during this upload. The entity tag of an encrypted
-                -- object may depend on its key.
-                case when (p_extras ->> 'lost_blob')::uuid <> all (blobs_of(stored)) or stored.size <> p_size
-                        or (stored.etag <> p_etag and stored.encryption is null)
-                    then 'PRECONDITION_FAILED' end
-            else 'CONFLICT' end;
-    elsif stored.key is not null and coalesce(stored.modified > written, true) then
+    if stored.key is not null and p_extras ? 'lost_blob' then
+        -- Another replica may have replaced the lost blob during this upload.
+        return case when (p_extras ->> 'lost_blob')::uuid <> all (blobs_of(stored))
+                or (replica = null_version() and stored.modified is distinct from written)
+            then 'PRECONDITION_FAILED' end;
+    elsif stored.key is not null and (replica <> null_version() or coalesce(stored.modified >= written, true)) then
         return 'CONFLICT';
     elsif stored.key is not null and is_held(stored, false) then
         -- Unlike a conflict, this delays no other key.
@@ -234,20 +229,41 @@ begin
     return place + 1;
 end $$;
 
--- Returns a row with the content of another one.
-create or replace function with_content(p_row object_version, p_content object_version) returns object_version
+-- What identifies the plain content of each part of a version. An object of one piece has the part 0. Gateways have
+-- computed all these values from the bytes that they stored. sha256 is null if it is not known.
+create or replace function digests_of(p_version object_version)
+returns table (part_number integer, size bigint, etag text, sha256 bytea) language sql stable as $$
+    select p.part_number, p.size, p.etag, coalesce(
+        (select b.sha256 from blob b where b.blob_id = p.blob_id),
+        (select decode(c ->> 'value', 'base64') from jsonb_array_elements(p.checksums) as c
+        where c ->> 'algorithm' = 'SHA256'))
+    from (
+        select v.part_number, v.size, v.etag, v.blob_id, v.checksums from version_part v
+        where v.bucket_id = p_version.bucket_id and v.commit_id = p_version.commit_id
+        union all
+        select 0, p_version.size, p_version.etag, p_version.blob_id, p_version.checksums
+        where p_version.part_count = 0) as p
+    where p.size > 0
+$$;
+
+-- Whether a bucket, or a branch that can show its objects, has a locked snapshot.
+create or replace function shown_by_locked_snapshot(p_bucket uuid) returns boolean language sql stable as $$
+    with recursive family (bucket_id) as (
+        select p_bucket union all select b.bucket_id from family f join bucket b on b.base_id = f.bucket_id)
+    select exists (select from family join snapshot using (bucket_id) where locked_until > now())
+$$;
+
+drop function if exists with_content(object_version, object_version);
+
+-- Returns a row with the blobs of another one, which has the same content and the same data key.
+create or replace function with_blobs(p_row object_version, p_content object_version) returns object_version
 language plpgsql immutable as $$
 begin
     -- It is still the same object for restores, merges and purges.
     p_row.origin := content_id(p_row);
     p_row.commit_id := p_content.commit_id;
     p_row.blob_id := p_content.blob_id;
-    p_row.size := p_content.size;
-    p_row.part_count := p_content.part_count;
     p_row.copied := p_content.copied;
-    p_row.etag := p_content.etag;
-    p_row.checksums := p_content.checksums;
-    p_row.encryption := p_content.encryption;
     return p_row;
 end $$;
 
@@ -269,7 +285,7 @@ begin
             and blobs_of(version) && lost
         order by held_at desc, until desc limit most_parts / greatest(p_replica.part_count, 100)
     loop
-        restored := with_content(h.version, clone_version(p_replica, p_lost.bucket_id));
+        restored := with_blobs(h.version, clone_version(p_replica, p_lost.bucket_id));
         update object_history set version = restored where ctid = h.row_id;
         perform take_references(blobs_of(restored));
         former := former || h.version;
@@ -277,32 +293,54 @@ begin
     return former;
 end $$;
 
--- Replaces the lost content of a version by that of its replica. The caller holds the lock of the key.
+-- Replaces the lost blobs of a version by those of its replica, if they have the same content (docs/PROTOCOL.md, "The
+-- content of a version never changes"). The caller holds the lock of the key, and commits nothing else.
 create or replace function restore_content(
     p_stored object_version, p_replica object_version, p_dropped uuid[], p_reclaim_delay interval
 ) returns object_version
 language plpgsql as $$
 declare
-    restored object_version := with_content(p_stored, p_replica);
-    former object_version[] := restore_history(p_stored, p_replica);
+    restored object_version := with_blobs(p_stored, p_replica);
+    former object_version[] := '{}';
+    same boolean;
+    -- The author of an object can prepare other content with the same MD5, but not with the same SHA-256.
+    proven boolean;
 begin
+    select bool_and(
+            (s.size, s.etag) is not distinct from (r.size, r.etag)
+                and (s.sha256 is null or s.sha256 is not distinct from r.sha256)),
+        bool_and(s.sha256 is not null)
+    into same, proven
+    from digests_of(p_stored) s full join digests_of(p_replica) r using (part_number);
+    if same is not true or p_stored.etag <> p_replica.etag
+            or p_stored.encryption is distinct from p_replica.encryption then
+        perform refuse('PRECONDITION_FAILED', 'the replica differs from the stored version');
+    elsif not proven and is_held(p_stored, false) then
+        perform refuse('PRECONDITION_FAILED', 'the stored version is locked, and has no SHA-256 to compare with');
+    end if;
+    update version_part r set checksums = s.checksums from version_part s
+    where r.bucket_id = p_replica.bucket_id and r.commit_id = p_replica.commit_id
+        and s.bucket_id = p_stored.bucket_id and s.commit_id = p_stored.commit_id and s.part_number = r.part_number;
+    if proven or not shown_by_locked_snapshot(p_stored.bucket_id) then
+        former := restore_history(p_stored, p_replica);
+    else
+        -- The past keeps the former blobs, whose drives may return.
+        restored.since := keep_former_settings(p_stored);
+    end if;
     perform change_references('{}', p_dropped, p_reclaim_delay), remember_commit(p_stored),
         release_versions(former || p_stored, p_reclaim_delay);
     if restored.latest then
         update object_version set
-            commit_id = restored.commit_id, blob_id = restored.blob_id, size = restored.size,
-            part_count = restored.part_count, copied = restored.copied, etag = restored.etag,
-            checksums = restored.checksums, encryption = restored.encryption, origin = restored.origin
+            commit_id = restored.commit_id, blob_id = restored.blob_id, copied = restored.copied,
+            origin = restored.origin, since = restored.since
         where bucket_id = restored.bucket_id and key = restored.key and latest;
     else
         update object_version set
-            commit_id = restored.commit_id, blob_id = restored.blob_id, size = restored.size,
-            part_count = restored.part_count, copied = restored.copied, etag = restored.etag,
-            checksums = restored.checksums, encryption = restored.encryption, origin = restored.origin
+            commit_id = restored.commit_id, blob_id = restored.blob_id, copied = restored.copied,
+            origin = restored.origin, since = restored.since
         where bucket_id = restored.bucket_id and key = restored.key and version_id = restored.version_id
             and not latest;
     end if;
-    perform note_usage(restored.bucket_id, 0, 0, restored.size - p_stored.size, 0);
     return restored;
 end $$;
 
@@ -322,16 +360,17 @@ declare
     replica boolean := p_versioning = 1 and p_fresh.version_id is not null;
 begin
     p_fresh.latest := true;
-    if replica then
-        perform note_replica(p_fresh.bucket_id);
-        p_fresh.modified := coalesce(p_fresh.modified, catalogue_clock());
+    if p_fresh.version_id is not null then
         replaced := find_version(p_fresh.bucket_id, p_fresh.key, p_fresh.version_id);
-        -- The caller has checked that this replica may replace the present content.
         if replaced.key is not null and not p_fresh.delete_marker
                 and (p_fresh.version_id <> null_version() or replaced.modified = p_fresh.modified) then
             return restore_content(replaced, p_fresh, p_dropped, p_reclaim_delay);
         end if;
         replaced := null;
+    end if;
+    if replica then
+        perform note_replica(p_fresh.bucket_id);
+        p_fresh.modified := coalesce(p_fresh.modified, catalogue_clock());
         if p_fresh.version_id = null_version() and p_current.key is not null then
             -- The caller has checked that the present version with this id is older.
             perform delete_object(

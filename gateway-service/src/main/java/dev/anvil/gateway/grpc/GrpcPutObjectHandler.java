@@ -22,6 +22,7 @@ import dev.anvil.gateway.body.BodyBufferPool;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.body.DigestingBodyStreamFactory;
 import dev.anvil.gateway.content.ContentWriter;
+import dev.anvil.gateway.content.RequiredDigests;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.model.Checksum;
@@ -91,9 +92,10 @@ final class GrpcPutObjectHandler {
         ObjectAttributes attributes = attributes(metadata.getContentType(), metadata.getUserMetadataMap())
                 .with(settings.protection());
         quota.require(target.bucket(), 1, length);
+        RequiredDigests digests = RequiredDigests.of(CHECKSUMS, target.bucket(), attributes);
         UncommittedContent content;
-        try (BodyStream body = DigestingBodyStreamFactory.open(chunks, CHECKSUMS, blocks)) {
-            content = writer.write(body, settings.dataKey().orElse(null)).toStoredContent(CHECKSUMS);
+        try (BodyStream body = DigestingBodyStreamFactory.open(chunks, digests.algorithms(), blocks)) {
+            content = writer.write(body, settings.dataKey().orElse(null)).toStoredContent(digests);
         }
         VersionId version = VersionId.create(clock.instant());
         CommittedVersion committed = writer.commit(
@@ -124,10 +126,11 @@ final class GrpcPutObjectHandler {
         UploadId id = read(metadata.getUploadId(), UploadId::new);
         Upload upload =
                 retry.call(target.bucket(), bucket -> uploads.lookUp(new UploadRef(bucket.id(), target.key(), id)));
+        RequiredDigests digests = RequiredDigests.of(CHECKSUMS, target.bucket(), upload.attributes());
         NewObjectDataKey dataKey = defaults.dataKeyOf(upload).orElse(null);
         UncommittedContent content;
-        try (BodyStream body = DigestingBodyStreamFactory.open(chunks, CHECKSUMS, blocks)) {
-            content = writer.write(body, dataKey).toStoredContent(CHECKSUMS);
+        try (BodyStream body = DigestingBodyStreamFactory.open(chunks, digests.algorithms(), blocks)) {
+            content = writer.write(body, dataKey).toStoredContent(digests);
         }
         writer.commit(
                 content,

@@ -36,8 +36,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** Creates and aborts multipart uploads and records their parts. Completion is in {@link MultipartUploadCompleter}. */
 @RegionalComponent
 public final class MultipartUploadStore {
-    private static final String COMMIT_PART = "select * from commit_part(:bucket, :key, :upload, :part, :size, :etag,"
-            + " :checksums::jsonb, " + BlobSqlParameters.SQL + ", :commitAge::interval, :reclaimDelay::interval)";
+    private static final String COMMIT_PART =
+            "select * from commit_part(:bucket, :key, :upload, :part, :size, :etag," + " :checksums::jsonb, "
+                    + BlobSqlParameters.SQL + ", :commitAge::interval, :reclaimDelay::interval, :sha256::bytea)";
 
     private final RegionalDatabase database;
     private final BlobSqlParameters blobs;
@@ -127,6 +128,8 @@ public final class MultipartUploadStore {
         parameters.put("size", content.size());
         parameters.put("etag", content.etag().value());
         parameters.put("checksums", ObjectMetadataJsonCodec.ofChecksums(content.checksums()));
+        Checksum sha256 = content.sha256();
+        parameters.put("sha256", sha256 == null ? null : sha256.bytes());
         blobs.put(parameters, content.blob(), null);
         UploadRef upload = commit.upload();
         return database.changePartOfKey(

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.object;
 
+import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.catalogue.attribute.Encryption;
@@ -11,9 +12,11 @@ import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.BlobId;
+import dev.anvil.model.Checksum;
 import dev.anvil.model.TenantId;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -56,7 +59,21 @@ public final class LockAndEncryptionJsonCodec {
      * are not parsed.
      */
     public static @Nullable String toJson(ObjectAttributes attributes, @Nullable ReplicaSourceVersion original) {
+        return toJson(JSON.createObjectNode(), attributes, original);
+    }
+
+    /** Also contains the SHA-256 of the content, which is a column of its blob. */
+    static @Nullable String toJson(ObjectCommit commit) {
         ObjectNode node = JSON.createObjectNode();
+        Checksum sha256 = commit.content().sha256();
+        if (sha256 != null) {
+            node.put("sha256", HexFormat.of().formatHex(sha256.bytes()));
+        }
+        return toJson(node, commit.attributes(), commit.original());
+    }
+
+    private static @Nullable String toJson(
+            ObjectNode node, ObjectAttributes attributes, @Nullable ReplicaSourceVersion original) {
         if (original != null) {
             node.put(VERSION_ID, VersionUuidConverter.toUuid(original.id()).toString());
             put(node, MODIFIED, original.modified());

@@ -114,7 +114,7 @@ public final class ObjectVersionCommitter {
         parameters.put("attributes", ObjectMetadataJsonCodec.of(commit.attributes()));
         parameters.put(
                 "tags", ObjectMetadataJsonCodec.ofTags(commit.attributes().tags()));
-        parameters.put("extras", LockAndEncryptionJsonCodec.toJson(commit.attributes(), commit.original()));
+        parameters.put("extras", LockAndEncryptionJsonCodec.toJson(commit));
         blobs.put(parameters, content.blob(), id.createdAt());
         BlobSqlParameters.putWrite(parameters, commit.preconditions(), commit.writtenBy());
         return parameters;

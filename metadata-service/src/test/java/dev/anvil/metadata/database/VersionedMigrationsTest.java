@@ -43,6 +43,9 @@ class VersionedMigrationsTest {
                     "regional/V6__restored_versions.sql",
                     "09b49483b1f22f1a038ed2235901088a4b276b39ba2a327b2d97b02877b02c50"),
             entry("regional/V7__history.sql", "b9d9e5ebd57a4734ff7d67dce58cf022502bb42d1da0c0c4260d3bf2de089213"),
+            entry(
+                    "regional/V18__digests_of_blobs.sql",
+                    "74642e4095a0579930a7183bcdbee9fbf99c8c94702d17dc1d4ea07102b0ee28"),
             entry("regional/V8__rebalancing.sql", "0b87b535e8ebb4ad8130b6ba437d4acec1391ec5125bb8f9d450084cea614261"),
             entry(
                     "regional/V9__quotas_of_changes.sql",

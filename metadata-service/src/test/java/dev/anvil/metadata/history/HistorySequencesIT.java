@@ -11,6 +11,11 @@ import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.catalogue.multipart.CompletedPart;
+import dev.anvil.catalogue.multipart.NewUpload;
+import dev.anvil.catalogue.multipart.PartCommit;
+import dev.anvil.catalogue.multipart.UploadCompletion;
+import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
@@ -24,9 +29,11 @@ import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -553,24 +560,63 @@ class HistorySequencesIT {
         BucketId branch = history.branch(bucket);
         // Gives the branch a row of its own.
         history.tag(branch, "key", "later");
-        ObjectVersion lost = catalogue.get(bucket, "key");
-        BlobLayout replica = RegionalCatalogue.blob(1);
-        catalogue.commits.commit(new ObjectCommit(
-                bucket,
-                KEY,
-                RegionalCatalogue.versionId(),
-                new UncommittedContent(1, lost.etag(), List.of(), replica),
-                ObjectAttributes.NONE,
-                WritePreconditions.NONE,
-                null,
-                new ReplicaSourceVersion(lost.version(), lost.modified(), false, blobOf(bucket))));
+        BlobId replica = repair(bucket);
 
         merge(bucket, branch);
         BlobId merged = blobOf(bucket);
         history.run(RestoreOrMergeRequest.restore(bucket, snapshot, "", false));
 
-        assertThat(List.of(merged, blobOf(snapshot), blobOf(bucket))).containsOnly(replica.blob());
+        assertThat(List.of(merged, blobOf(snapshot), blobOf(bucket))).containsOnly(replica);
         assertThat(catalogue.get(snapshot, "key").attributes().tags()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lockedSnapshotKeepsItsBlobsIfOnlyTheMd5OfARepairIsKnownToBeEqual(boolean ofBranch) {
+        BucketId bucket = history.bucket(Versioning.ENABLED);
+        history.putMultipart(bucket, "key", 1);
+        BlobId former = blobOf(bucket);
+        BucketId locked = ofBranch ? history.branch(bucket) : bucket;
+        PointInTime.SnapshotName name = new PointInTime.SnapshotName("locked");
+        history.snapshots.create(locked, name, Instant.now().plus(Duration.ofDays(1)));
+
+        repair(bucket);
+        // The SHA-256 of the first replica proves nothing about the former blob.
+        BlobId replica = repair(bucket);
+
+        assertThat(blobOf(bucket)).isEqualTo(replica);
+        assertThat(blobOf(locked.at(name))).isEqualTo(former);
+    }
+
+    /** Sends the replica of an object with one part of one byte, and returns its blob. */
+    private BlobId repair(BucketId bucket) {
+        ObjectVersion lost = catalogue.get(bucket, "key");
+        var original = new ReplicaSourceVersion(lost.version(), lost.modified(), false, blobOf(bucket));
+        UploadRef upload = new UploadRef(
+                bucket,
+                KEY,
+                catalogue
+                        .uploads
+                        .create(new NewUpload(bucket, KEY, ObjectAttributes.NONE, null, false, null, original))
+                        .id());
+        BlobLayout replica = RegionalCatalogue.blob(1);
+        var content = new UncommittedContent(
+                1,
+                RegionalCatalogue.etag(1L),
+                List.of(),
+                replica,
+                new Checksum(Checksum.Algorithm.SHA256, new byte[32]));
+        catalogue.uploads.commitPart(new PartCommit(upload, 1, content));
+        catalogue.completions.complete(new UploadCompletion(
+                upload,
+                RegionalCatalogue.versionId(),
+                List.of(new CompletedPart(1, content.etag(), List.of())),
+                WritePreconditions.NONE,
+                List.of(),
+                OptionalLong.empty(),
+                null,
+                null));
+        return replica.blob();
     }
 
     private BlobId blobOf(BucketId bucket) {

@@ -62,6 +62,7 @@ import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -73,6 +74,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -270,6 +272,90 @@ abstract class CatalogueContract {
 
         assertThat(current().parts()).extracting(PartLayout::blob).containsExactly(same.blob());
         assertThat(current().attributes()).isEqualTo(first.attributes());
+    }
+
+    /** A letter stands for a digest or a data key, and nothing for none. */
+    @ParameterizedTest
+    @CsvSource({
+        // held, stored SHA-256 and key, MD5, SHA-256 and key of the replica, repaired
+        "true,  a, k, a, a, k, true",
+        "false,  ,  , a, a,  , true",
+        "false,  , k, b, b, k, false",
+        "false,  ,  , a, a, k, false",
+        "false,  , k, a, a,  , false",
+        "false, a,  , a, b,  , false",
+        "false, a,  , a,  ,  , false",
+        "true,   ,  , a, a,  , false"
+    })
+    void aRepairNeedsTheSameContentAndKey(
+            boolean held,
+            @Nullable String storedSha256,
+            @Nullable String storedKey,
+            String md5,
+            @Nullable String sha256,
+            @Nullable String key,
+            boolean repaired) {
+        for (boolean inParts : List.of(false, true)) {
+            bucket = catalogue.bucket(Versioning.ENABLED);
+            VersionId id = versionId();
+            store(inParts, digested("a", storedSha256), storedKey, new ReplicaSourceVersion(id, PAST, false));
+            retain(held ? new Retention(RetentionMode.COMPLIANCE, FUTURE) : null);
+            ObjectVersion lost = current();
+            ReplicaSourceVersion repair = new ReplicaSourceVersion(
+                    id, PAST, false, lost.blobs().findFirst().orElseThrow());
+            UncommittedContent replica = digested(md5, sha256);
+
+            if (repaired) {
+                store(inParts, replica, key, repair);
+                assertThat(current().parts()).extracting(PartLayout::blob).containsExactly(replica.blob());
+            } else {
+                refused(RefusalReason.PRECONDITION_FAILED, () -> store(inParts, replica, key, repair));
+                assertThat(current().parts()).isEqualTo(lost.parts());
+            }
+            assertThat(current().attributes()).isEqualTo(lost.attributes());
+        }
+    }
+
+    /** The upload begins as a newer object from before versioning, and ends with the time of the stored one. */
+    @Test
+    void theTimeOfACompletionDoesNotTurnAnUploadIntoARepair() {
+        bucket = catalogue.bucket(Versioning.ENABLED);
+        catalogue.commit(commit(NONE, new ReplicaSourceVersion(VersionId.NULL, PAST, false)));
+        ObjectVersion stored = current();
+
+        refused(
+                RefusalReason.CONFLICT,
+                () -> store(true, content(10), null, new ReplicaSourceVersion(VersionId.NULL, FUTURE, false)));
+
+        assertThat(current().parts()).isEqualTo(stored.parts());
+    }
+
+    private static UncommittedContent digested(String md5, @Nullable String sha256) {
+        return new UncommittedContent(
+                10,
+                RegionalCatalogue.etag(md5),
+                List.of(),
+                RegionalCatalogue.blob(10),
+                sha256 == null
+                        ? null
+                        : new Checksum(
+                                Checksum.Algorithm.SHA256, sha256.repeat(32).getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    /** An upload in parts is completed with the time {@link #PAST}. */
+    private void store(
+            boolean inParts, UncommittedContent content, @Nullable String key, ReplicaSourceVersion original) {
+        ObjectAttributes attributes = ObjectAttributes.NONE.with(
+                new ObjectLockAndEncryption(null, null, key == null ? null : new Encryption.ServiceKey("id", key)));
+        if (!inParts) {
+            catalogue.commit(new ObjectCommit(bucket, KEY, versionId(), content, attributes, NONE, null, original));
+            return;
+        }
+        Upload created = uploads.create(new NewUpload(bucket, KEY, attributes, null, false, null, original));
+        UploadRef upload = new UploadRef(bucket, KEY, created.id());
+        uploads.commitPart(new PartCommit(upload, 1, content));
+        uploads.complete(new UploadCompletion(
+                upload, versionId(), completion(upload, 1).parts(), NONE, List.of(), OptionalLong.empty(), null, PAST));
     }
 
     @Test

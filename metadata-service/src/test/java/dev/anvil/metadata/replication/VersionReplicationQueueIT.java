@@ -556,7 +556,7 @@ final class VersionReplicationQueueIT {
             ReplicaSourceVersion original =
                     new ReplicaSourceVersion(id, Instant.now().truncatedTo(ChronoUnit.MILLIS), false);
             CATALOGUE.commits.commit(replica("a", original));
-            CATALOGUE.updates.putLock(bucket, new ObjectKey("a"), id, new ObjectLockChange.LegalHoldChange(true));
+            CATALOGUE.updates.putLock(bucket, new ObjectKey("a"), id, new ObjectLockChange.LegalHoldChange(false));
             ObjectVersion lost = CATALOGUE.get(bucket, "a", id);
             put("a");
             ObjectCommit other = replica("a", new ReplicaSourceVersion(id, original.modified(), false, blobOf(lost)));

@@ -21,6 +21,8 @@ import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.bucket.Versioning;
@@ -34,6 +36,7 @@ import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
+import dev.anvil.model.Checksum;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -50,6 +53,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The versions of objects in memory. */
@@ -60,6 +64,7 @@ public final class MemoryObjects implements ObjectCatalogue {
     private final Map<BucketId, List<StoredVersion>> versions = new HashMap<>();
 
     private final Map<VersionId, CommittedVersion> commits = new HashMap<>();
+    private final Map<BlobId, Checksum> sha256OfBlobs = new HashMap<>();
     private final Map<Deleted, Instant> deletedForGood = new HashMap<>();
     private final Function<BucketId, Optional<Versioning>> buckets;
     private final InstantSource clock;
@@ -111,6 +116,7 @@ public final class MemoryObjects implements ObjectCatalogue {
     public synchronized CommittedVersion commit(ObjectCommit commit) {
         beforeCommit.accept(commit);
         UncommittedContent content = commit.content();
+        noteSha256(content);
         BlobLayout blob = content.blob();
         List<PartLayout> layouts = blob == null ? List.of() : List.of(new PartLayout(0, 0, blob));
         Content stored = new Content(content.size(), content.etag(), content.checksums(), layouts, List.of());
@@ -164,22 +170,20 @@ public final class MemoryObjects implements ObjectCatalogue {
         Instant modified = Objects.requireNonNullElse(original.modified(), draft.modified());
         StoredVersion stored = find(bucket, draft.key(), original.id()).orElse(null);
         Instant deleted = deletedForGood.get(new Deleted(bucket, draft.key(), original.id()));
-        if (stored != null && (!withoutId || !modified.isAfter(stored.modified()))) {
-            if (original.lostBlob() == null) {
-                throw (draft.isMarker() ? RefusalReason.PRECONDITION_FAILED : RefusalReason.CONFLICT).failure();
-            } else if (stored.layouts().stream()
-                            .noneMatch(part -> part.blob().blob().equals(original.lostBlob()))
-                    || stored.object().size() != draft.object().size()
-                    || (encryption(stored) == null
-                            && !stored.object().etag().equals(draft.object().etag()))) {
+        if (stored != null && original.lostBlob() != null) {
+            if (stored.layouts().stream().noneMatch(part -> part.blob().blob().equals(original.lostBlob()))
+                    || (withoutId && !modified.equals(stored.modified()))
+                    || !mayRepair(stored, draft)) {
                 throw RefusalReason.PRECONDITION_FAILED.failure();
             }
-            ObjectLockAndEncryption protection =
-                    stored.attributes().protection().with(encryption(draft));
+            Content lost = stored.object();
             return replace(
                     bucket,
                     stored,
-                    stored.with(draft.object()).with(stored.attributes().with(protection)));
+                    stored.with(
+                            new Content(lost.size(), lost.etag(), lost.checksums(), draft.layouts(), lost.parts())));
+        } else if (stored != null && (!withoutId || !modified.isAfter(stored.modified()))) {
+            throw (draft.isMarker() ? RefusalReason.PRECONDITION_FAILED : RefusalReason.CONFLICT).failure();
         } else if (stored != null) {
             settings(stored).requireDeletable(false);
         }
@@ -195,6 +199,39 @@ public final class MemoryObjects implements ObjectCatalogue {
                 .reduce((_, older) -> older);
         all.add(newer.map(one -> all.indexOf(one) + 1).orElse(0), replica);
         return replica;
+    }
+
+    synchronized void noteSha256(UncommittedContent content) {
+        BlobLayout blob = content.blob();
+        if (blob != null) {
+            Stream.concat(
+                            Stream.ofNullable(content.sha256()),
+                            content.checksums().stream().map(StoredChecksum::checksum))
+                    .filter(checksum -> checksum.algorithm() == Checksum.Algorithm.SHA256)
+                    .findFirst()
+                    .ifPresent(sha256 -> sha256OfBlobs.put(blob.blob(), sha256));
+        }
+    }
+
+    /** Follows {@code restore_content}. */
+    private boolean mayRepair(StoredVersion stored, StoredVersion replica) {
+        ObjectLockAndEncryption protection = stored.attributes().protection();
+        Retention retention = protection.retention();
+        boolean held = Boolean.TRUE.equals(protection.legalHold())
+                || (retention != null && retention.until().isAfter(now()));
+        boolean same = stored.object().size() == replica.object().size()
+                && stored.object().etag().equals(replica.object().etag())
+                && Objects.equals(encryption(stored), encryption(replica));
+        for (int i = 0; same && i < stored.layouts().size(); i++) {
+            PartLayout lost = stored.layouts().get(i);
+            PartLayout sent = replica.layouts().get(i);
+            Checksum sha256 = sha256OfBlobs.get(lost.blob().blob());
+            same = lost.number() == sent.number()
+                    && (sha256 == null
+                            ? !held
+                            : sha256.equals(sha256OfBlobs.get(sent.blob().blob())));
+        }
+        return same;
     }
 
     private static @Nullable Encryption encryption(StoredVersion version) {

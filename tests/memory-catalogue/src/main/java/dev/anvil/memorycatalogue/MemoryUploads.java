@@ -95,6 +95,7 @@ public final class MemoryUploads implements UploadCatalogue {
         beforePart.accept(commit.upload());
         var _ = objects.versioning(commit.upload().bucket());
         UncommittedContent content = commit.content();
+        objects.noteSha256(content);
         Part part = new Part(commit.number(), content.size(), content.etag(), objects.now(), content.checksums());
         running(commit.upload()).parts.put(part.number(), new StoredPart(part, content.blob()));
         return part.modified();

@@ -17,6 +17,7 @@ import dev.anvil.gateway.body.DigestingBodyStreamFactory;
 import dev.anvil.gateway.body.FormUploadBody;
 import dev.anvil.gateway.catalogue.StagingBucketCatalogue;
 import dev.anvil.gateway.content.ContentWriter;
+import dev.anvil.gateway.content.RequiredDigests;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
 import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.RequestTarget;
@@ -226,6 +227,7 @@ public final class ArchiveExtraction {
             BucketId staging,
             ObjectKey key,
             ObjectAttributes attributes,
+            RequiredDigests digests,
             @Nullable NewObjectDataKey dataKey,
             @Nullable AppId writer) {}
 
@@ -241,7 +243,13 @@ public final class ArchiveExtraction {
                 .with(ObjectLockAndEncryption.NONE.with(
                         dataKey.map(NewObjectDataKey::encryption).orElse(null)))
                 .withAcl(acls.ofNewObject(context, request.bucket()));
-        return new NewObject(staging, key, attributes, dataKey.orElse(null), context.appId());
+        return new NewObject(
+                staging,
+                key,
+                attributes,
+                RequiredDigests.of(CHECKSUMS, request.bucket(), attributes),
+                dataKey.orElse(null),
+                context.appId());
     }
 
     private static Map<String, String> headersOf(ArchiveReader.File file) {
@@ -264,8 +272,9 @@ public final class ArchiveExtraction {
     }
 
     private CommittedVersion store(NewObject object, InputStream bytes) throws IOException {
-        try (BodyStream body = DigestingBodyStreamFactory.openOnCallingThread(bytes, CHECKSUMS)) {
-            UncommittedContent content = contents.write(body, object.dataKey()).toStoredContent(CHECKSUMS);
+        try (BodyStream body = DigestingBodyStreamFactory.openOnCallingThread(
+                bytes, object.digests().algorithms())) {
+            UncommittedContent content = contents.write(body, object.dataKey()).toStoredContent(object.digests());
             ObjectCommit commit = new ObjectCommit(
                     object.staging(),
                     object.key(),

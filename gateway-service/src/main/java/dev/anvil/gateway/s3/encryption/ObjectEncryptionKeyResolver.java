@@ -11,6 +11,7 @@ import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.RequestHeaders;
+import java.util.Objects;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
@@ -74,6 +75,11 @@ public final class ObjectEncryptionKeyResolver {
                 yield Optional.of(new NewObjectDataKey(dataKeys.fromCustomerKey(key.bytes()), stored));
             }
         };
+    }
+
+    /** Returns the data key of a stored version, for the blobs that replace its lost ones. Not for SSE-C. */
+    public NewObjectDataKey forRepair(Encryption stored) {
+        return new NewObjectDataKey(Objects.requireNonNull(dataKeys.keyOf(stored)), stored);
     }
 
     /** Some clients repeat the headers of the upload with each part. */

@@ -4,7 +4,6 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
 import dev.anvil.catalogue.ObjectCatalogue;
-import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
@@ -91,7 +90,7 @@ final class MultipartUploadOperations implements S3OperationProvider {
                 .withAcl(acls.ofNewObject(context, request.bucket())));
         UploadChecksumType checksum = UploadChecksumType.of(context.headers());
         CriticalHeaders.requireRead(context);
-        ReplicaSourceVersion original = origin.requireNew(attributes);
+        ReplicaOrImportOrigin.Accepted accepted = origin.requireNew(attributes);
         // S3 expects conditions with the completion, but MinIO's clients send them only here.
         WritePreconditions conditions = WritePreconditionsParser.ofPut(context.headers());
         earlyPreconditions.require(request.bucket(), request.key(), conditions);
@@ -100,13 +99,14 @@ final class MultipartUploadOperations implements S3OperationProvider {
                 bucket -> uploads.create(new NewUpload(
                         bucket.id(),
                         request.key(),
-                        attributes,
+                        accepted.attributes(),
                         checksum.algorithm(),
                         checksum.fullObject(),
                         context.appId(),
-                        original,
+                        accepted.original(),
                         conditions)));
-        return checksum.addTo(ObjectEncryptionKeyResolver.addTo(S3Response.ok(), encryption, context.headers()))
+        return checksum.addTo(
+                        ObjectEncryptionKeyResolver.addTo(S3Response.ok(), accepted.encryption(), context.headers()))
                 .xml(xml -> xml.openRoot("InitiateMultipartUploadResult")
                         .element("Bucket", request.bucket().name().value())
                         .element("Key", request.key().value())

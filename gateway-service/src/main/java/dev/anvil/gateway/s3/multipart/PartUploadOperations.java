@@ -9,6 +9,7 @@ import dev.anvil.catalogue.multipart.PartCommit;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.gateway.content.ContentCopier;
 import dev.anvil.gateway.content.ContentWriter;
+import dev.anvil.gateway.content.RequiredDigests;
 import dev.anvil.gateway.encryption.DataKey;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
 import dev.anvil.gateway.s3.CriticalHeaders;
@@ -77,8 +78,9 @@ final class PartUploadOperations implements S3OperationProvider {
         Set<Algorithm> checksums = checksums(upload, context);
         Optional<NewObjectDataKey> dataKey = keys.forPart(context.headers(), request.bucket(), upload);
         CriticalHeaders.requireRead(context);
-        UncommittedContent content = writer.write(context.body().open(checksums), dataKey.orElse(null))
-                .toStoredContent(checksums);
+        RequiredDigests digests = RequiredDigests.of(checksums, request.bucket(), upload.attributes());
+        UncommittedContent content = writer.write(context.body().open(digests.algorithms()), dataKey.orElse(null))
+                .toStoredContent(digests);
         commit(request, number, content);
         return ChecksumCodec.addTo(
                 ObjectEncryptionKeyResolver.addTo(
@@ -131,9 +133,10 @@ final class PartUploadOperations implements S3OperationProvider {
         Algorithm algorithm = upload.checksumAlgorithm();
         Set<Algorithm> checksums = Set.of(algorithm == null ? UploadChecksumType.DEFAULT_ALGORITHM : algorithm);
         CriticalHeaders.requireRead(context);
+        RequiredDigests digests = RequiredDigests.of(checksums, request.bucket(), upload.attributes());
         UncommittedContent content = copier.copy(
-                        source.version(), sourceKey.orElse(null), range, checksums, targetKey.orElse(null))
-                .toStoredContent(checksums);
+                        source.version(), sourceKey.orElse(null), range, digests.algorithms(), targetKey.orElse(null))
+                .toStoredContent(digests);
         Instant modified = commit(request, number, content);
         String sourceVersion = source.bucket().versioning().wasEnabled()
                 ? source.version().version().value()

@@ -5,12 +5,12 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.gateway.content.ContentWriter;
+import dev.anvil.gateway.content.RequiredDigests;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
 import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.S3Operation;
@@ -92,10 +92,15 @@ final class PutObjectOperation implements S3OperationProvider {
         WritePreconditions conditions = WritePreconditionsParser.ofPut(context.headers());
         Set<Algorithm> checksums = UploadHeaderValidator.checksums(context.body());
         CriticalHeaders.requireRead(context);
-        ReplicaSourceVersion original = origin.requireNew(attributes);
+        ReplicaOrImportOrigin.Accepted accepted = origin.requireNew(attributes);
+        if (accepted.isRepair()) {
+            encryption = accepted.encryption();
+            dataKey = encryption.map(keys::forRepair);
+        }
         earlyPreconditions.require(request.bucket(), request.key(), conditions);
-        UncommittedContent content = contents.write(context.body().open(checksums), dataKey.orElse(null))
-                .toStoredContent(checksums);
+        RequiredDigests digests = RequiredDigests.of(checksums, request.bucket(), attributes);
+        UncommittedContent content = contents.write(context.body().open(digests.algorithms()), dataKey.orElse(null))
+                .toStoredContent(digests);
         VersionId version = VersionId.create(clock.instant());
         CommittedVersion committed = contents.commit(
                 content,
@@ -106,10 +111,10 @@ final class PutObjectOperation implements S3OperationProvider {
                                 request.key(),
                                 version,
                                 content,
-                                attributes,
+                                accepted.attributes(),
                                 conditions,
                                 context.appId(),
-                                original))));
+                                accepted.original()))));
         return ChecksumCodec.addTo(
                 ObjectEncryptionKeyResolver.addTo(
                         ExpirationHeader.addTo(

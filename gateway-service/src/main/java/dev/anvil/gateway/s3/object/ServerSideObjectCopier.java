@@ -12,6 +12,7 @@ import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.content.ContentCopier;
+import dev.anvil.gateway.content.RequiredDigests;
 import dev.anvil.gateway.encryption.DataKey;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
 import dev.anvil.gateway.s3.CriticalHeaders;
@@ -179,13 +180,14 @@ public final class ServerSideObjectCopier {
             throws IOException {
         Set<Checksum.Algorithm> checksums = algorithm.map(Set::of).orElseGet(() -> checksums(sourceVersion));
         earlyPreconditions.require(target.bucket(), target.key(), target.conditions());
+        RequiredDigests digests = RequiredDigests.of(checksums, target.bucket(), target.attributes());
         UncommittedContent content = contents.copy(
                         sourceVersion,
                         sourceKey.orElse(null),
                         ByteRange.whole(sourceVersion.size()),
-                        checksums,
+                        digests.algorithms(),
                         targetKey.orElse(null))
-                .toStoredContent(checksums);
+                .toStoredContent(digests);
         ObjectAttributes attributes = target.attributes();
         ObjectAttributes encryptedAttributes = attributes.with(attributes
                 .protection()

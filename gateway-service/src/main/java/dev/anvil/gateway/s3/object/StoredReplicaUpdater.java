@@ -5,6 +5,7 @@ import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
+import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
 import dev.anvil.catalogue.bucket.Bucket;
@@ -14,6 +15,8 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.header.ReplicaSourceVersionParser;
+import dev.anvil.gateway.s3.object.ReplicaOrImportOrigin.Accepted;
+import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ObjectKey;
@@ -60,7 +63,7 @@ public final class StoredReplicaUpdater implements ReplicaOrImportOrigin.Parser 
             }
 
             @Override
-            public @Nullable ReplicaSourceVersion requireNew(ObjectAttributes attributes) {
+            public Accepted requireNew(ObjectAttributes attributes) {
                 return StoredReplicaUpdater.this.requireNew(request, original, attributes, settingsOnly);
             }
         };
@@ -69,18 +72,18 @@ public final class StoredReplicaUpdater implements ReplicaOrImportOrigin.Parser 
     /**
      * If the replica is stored already, merges the tags and the object lock that the request contains with the stored
      * ones, and refuses the request before the client sends the content, unless the stored content cannot be read.
+     * The catalogue then decides in the commit whether the content is the same.
      *
      * @param original null if the request does not send a replica
      * @param settingsOnly whether the replica is not needed if the version no longer exists here
-     * @return the original to commit the replica with
      */
-    private @Nullable ReplicaSourceVersion requireNew(
+    private Accepted requireNew(
             S3Request.OfObject request,
             @Nullable ReplicaSourceVersion original,
             ObjectAttributes attributes,
             boolean settingsOnly) {
         if (original == null) {
-            return null;
+            return new Accepted(null, attributes);
         }
         requireVersioning(request.bucket(), original);
         Optional<ResolvedVersion> stored =
@@ -89,7 +92,7 @@ public final class StoredReplicaUpdater implements ReplicaOrImportOrigin.Parser 
             throw RefusalReason.PRECONDITION_FAILED.failure("the version was deleted here");
         }
         if (stored.isEmpty()) {
-            return original;
+            return new Accepted(original, attributes);
         }
         if (isReplacedBy(original, stored.get())) {
             if (!access.mayDeleteVersions(request.context(), request.bucket(), request.key())) {
@@ -98,16 +101,17 @@ public final class StoredReplicaUpdater implements ReplicaOrImportOrigin.Parser 
                         "The replica would replace an older object from before versioning, which needs the permission"
                                 + " s3:DeleteObjectVersion.");
             }
-            return original;
+            return new Accepted(original, attributes);
         }
         if (stored.get() instanceof ObjectVersion version && isOriginal(original, version)) {
             merge(request, version, settings(request.context().headers(), attributes, version.attributes()));
-            if (!reader.isAvailable(version) || (!settingsOnly && reader.isLost(version))) {
-                return new ReplicaSourceVersion(
-                        original.id(),
-                        original.modified(),
-                        false,
-                        version.blobs().findFirst().orElse(null));
+            Encryption encryption = version.attributes().protection().encryption();
+            if (!(encryption instanceof Encryption.CustomerKeyCheck)
+                    && (!reader.isAvailable(version) || (!settingsOnly && reader.isLost(version)))) {
+                BlobId lost = version.blobs().findFirst().orElse(null);
+                return new Accepted(
+                        new ReplicaSourceVersion(original.id(), original.modified(), false, lost),
+                        attributes.with(attributes.protection().with(encryption)));
             }
         }
         throw RefusalReason.PRECONDITION_FAILED.failure("the version is stored already");

@@ -64,6 +64,32 @@ final class ReplicasTest {
         assertThat(gateway.send("GET", "/photos/cat").text()).isEqualTo("meow");
     }
 
+    /** The two texts differ in one letter and have the same MD5 (Marc Stevens, 2024). */
+    @Test
+    void lockedVersionIsRepairedOnlyByItsOwnContentAndKeepsItsEncryption() {
+        String text = "TEXTCOLLBYfGiJUETHQ4hAcKSMd5zYpgqf1YRDhkmxHkhPWptrkoyz28wnI9V0aHeAuaKnak";
+        String forged = text.replace("4hAc", "4hEc");
+        String encryption = "x-amz-server-side-encryption";
+        String replica = "x-minio-source-replication-request";
+        gateway.send("PUT", "/locked", "x-amz-bucket-object-lock-enabled", "true");
+        Reply stored =
+                gateway.send("PUT", "/locked/cat", text, encryption, "AES256", "x-amz-object-lock-legal-hold", "ON");
+        assertThat(gateway.send("PUT", "/photos/forged", forged).header("ETag")).isEqualTo(stored.header("ETag"));
+        String version = "/locked/cat?versionId=" + stored.header("x-amz-version-id");
+        gateway.drives.loseEverything();
+
+        for (String other : List.of(forged, "x".repeat(text.length()))) {
+            assertThat(gateway.send("PUT", version, other, replica, "true").status())
+                    .isEqualTo(412);
+        }
+        assertThat(gateway.send("PUT", version, text, replica, "true").status()).isEqualTo(200);
+
+        Reply repaired = gateway.send("GET", version, "x-amz-checksum-mode", "ENABLED");
+        assertThat(repaired.text()).isEqualTo(text);
+        assertThat(repaired.header(encryption)).isEqualTo("AES256");
+        assertThat(repaired.header("x-amz-checksum-sha256")).isEmpty();
+    }
+
     @Test
     void onlyReplicasHaveAReplicationStatus() {
         String status = "x-amz-replication-status";

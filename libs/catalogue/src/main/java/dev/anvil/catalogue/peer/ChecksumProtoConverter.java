@@ -5,6 +5,7 @@ import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.metadata.v1.ChecksumAlgorithm;
 import dev.anvil.model.Checksum;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Converts checksums. */
 final class ChecksumProtoConverter {
@@ -67,5 +68,9 @@ final class ChecksumProtoConverter {
             case CHECKSUM_ALGORITHM_UNSPECIFIED, UNRECOGNIZED ->
                 throw new IllegalArgumentException("unknown checksum algorithm: " + message);
         };
+    }
+
+    static @Nullable Checksum sha256(ByteString bytes) {
+        return bytes.isEmpty() ? null : new Checksum(Checksum.Algorithm.SHA256, bytes.toByteArray());
     }
 }

@@ -52,6 +52,7 @@ public final class ObjectProtoConverter {
                 .setAttributes(AttributeProtoConverter.message(commit.attributes()))
                 .setPreconditions(AttributeProtoConverter.message(commit.preconditions()));
         ifPresent(content.blob(), blob -> message.setBlob(BlobProtoConverter.message(blob)));
+        ifPresent(content.sha256(), sha256 -> message.setSha256(ByteString.copyFrom(sha256.bytes())));
         ifPresent(commit.writtenBy(), app -> message.setWrittenBy(app.toString()));
         ifPresent(commit.original(), original -> message.setOriginal(message(original)));
         return message.build();
@@ -83,7 +84,8 @@ public final class ObjectProtoConverter {
                         message.getSize(),
                         new ETag(message.getEtag()),
                         ChecksumProtoConverter.checksums(message.getChecksumsList()),
-                        message.hasBlob() ? BlobProtoConverter.layout(message.getBlob()) : null),
+                        message.hasBlob() ? BlobProtoConverter.layout(message.getBlob()) : null,
+                        ChecksumProtoConverter.sha256(message.getSha256())),
                 AttributeProtoConverter.attributes(message.getAttributes()),
                 AttributeProtoConverter.preconditions(message.getPreconditions()),
                 AttributeProtoConverter.app(message.getWrittenBy()),

@@ -105,6 +105,7 @@ public final class UploadProtoConverter {
                 .setEtag(content.etag().value())
                 .addAllChecksums(ChecksumProtoConverter.messages(content.checksums()));
         ifPresent(content.blob(), blob -> message.setBlob(BlobProtoConverter.message(blob)));
+        ifPresent(content.sha256(), sha256 -> message.setSha256(ByteString.copyFrom(sha256.bytes())));
         return message.build();
     }
 
@@ -116,7 +117,8 @@ public final class UploadProtoConverter {
                         message.getSize(),
                         new ETag(message.getEtag()),
                         ChecksumProtoConverter.checksums(message.getChecksumsList()),
-                        message.hasBlob() ? BlobProtoConverter.layout(message.getBlob()) : null));
+                        message.hasBlob() ? BlobProtoConverter.layout(message.getBlob()) : null,
+                        ChecksumProtoConverter.sha256(message.getSha256())));
     }
 
     public static ListPartsResponse message(PartPage page) {
