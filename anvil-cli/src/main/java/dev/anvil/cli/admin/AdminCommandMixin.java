@@ -5,6 +5,8 @@ import dev.anvil.cli.connection.S3EndpointAndCredentials;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.model.crypto.LossConfirmation;
+import java.time.Instant;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,6 +29,14 @@ final class AdminCommandMixin {
         try (GatewayConnection server = connection.open()) {
             return request.send(server.administration());
         }
+    }
+
+    /** Returns an empty text if the cluster secret is not known here. */
+    String confirmLoss(String subject) {
+        return connection
+                .clusterSecret()
+                .map(secret -> LossConfirmation.withSecret(secret).create(subject, Instant.now()))
+                .orElse("");
     }
 
     S3EndpointAndCredentials s3() {

@@ -2,6 +2,7 @@ package dev.anvil.cli.admin;
 
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.SweepState;
+import dev.anvil.model.crypto.LossConfirmation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -26,7 +27,8 @@ final class GarbageSweepCommands {
                 "the backup are lost. Restore a newer backup first, if there is one."
             })
     int resume(@Mixin AdminCommandMixin admin) {
-        return admin.run(AdminServiceClient::resumeSweep, GarbageSweepCommands::text);
+        return admin.run(
+                server -> server.resumeSweep(admin.confirmLoss(LossConfirmation.SWEEP)), GarbageSweepCommands::text);
     }
 
     private static String text(SweepState state) {

@@ -134,7 +134,7 @@ final class NodeCommands {
                         throw new ClientFailure("node " + node + " cannot be drained. "
                                 + plan.obstacle().orElseThrow());
                     }
-                    ClusterInfo view = server.setNodeState(node, "draining", false);
+                    ClusterInfo view = server.setNodeState(node, "draining", false, "");
                     if (!drained.drives().isEmpty()) {
                         plan.obstacle().ifPresent(obstacle -> System.err.println("WARNING: " + obstacle));
                     }
@@ -199,7 +199,8 @@ final class NodeCommands {
             @Option(
                             names = "--accept-loss",
                             description = "Remove it even if it has shards: they count as lost and are reconstructed"
-                                    + " from the other drives.")
+                                    + " from the other drives. If locked data exists, this needs --data DIR or"
+                                    + " ANVIL_CLUSTER_SECRET.")
                     boolean acceptLoss) {
         return setState(admin, node, "decommissioned", acceptLoss);
     }
@@ -211,7 +212,8 @@ final class NodeCommands {
 
     private static int setState(AdminCommandMixin admin, String node, String state, boolean acceptLoss) {
         return admin.run(
-                server -> server.setNodeState(node, state, acceptLoss).nodes(),
+                server -> server.setNodeState(node, state, acceptLoss, acceptLoss ? admin.confirmLoss(node) : "")
+                        .nodes(),
                 _ -> "node " + node + " will change to state " + state);
     }
 }

@@ -54,6 +54,11 @@ public final class ConnectionOptions {
         return settings().s3();
     }
 
+    /** Returns the cluster secret from the data folder or the environment. */
+    public Optional<String> clusterSecret() {
+        return search().clusterSecret(data, profile, endpoint);
+    }
+
     public RequestSigner signer(String region) {
         return settings().signer(region);
     }

@@ -56,6 +56,13 @@ final class ConnectionSettingsResolver {
                         .map(URI::create);
     }
 
+    Optional<String> clusterSecret(@Nullable Path data, @Nullable String profile, @Nullable String endpoint) {
+        return source(data, profile, endpoint)
+                .get(InstanceVariableNames.CLUSTER_SECRET)
+                .or(() -> Optional.ofNullable(environment.get(InstanceVariableNames.CLUSTER_SECRET)))
+                .filter(secret -> !secret.isEmpty());
+    }
+
     private EnvFile source(@Nullable Path data, @Nullable String profile, @Nullable String endpoint) {
         if (data != null) {
             return readInstance(data).orElseThrow(() -> notRunning(data));

@@ -171,7 +171,7 @@ final class ClusterController {
                 throw new ProblemException(
                         HttpStatus.BAD_REQUEST, "Unknown state '" + state + "'", "Use the buttons of the page.");
         };
-        ClusterInfo _ = client.administration(session).setNodeState(node, state, acceptLoss);
+        ClusterInfo _ = client.administration(session).setNodeState(node, state, acceptLoss, "");
         FlashMessage.success(response, done);
         return "redirect:/admin/cluster";
     }

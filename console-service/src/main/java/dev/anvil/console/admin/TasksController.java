@@ -89,7 +89,7 @@ final class TasksController {
 
     @PostMapping("/admin/tasks/sweep")
     String resumeSweep(ConsoleSession session, HttpServletResponse response) {
-        var _ = client.administration(session).resumeSweep();
+        var _ = client.administration(session).resumeSweep("");
         FlashMessage.success(response, "Deletion of unused data was resumed");
         return "redirect:/admin/tasks";
     }

@@ -1,5 +1,8 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.metadata.v1.ResumeSweepRequest;
+import dev.anvil.metadata.v1.SweepState;
+import dev.anvil.model.crypto.LossConfirmation;
 import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.admin.v1.CallIamResponse;
@@ -60,6 +63,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private static final Duration INVITATION_VALIDITY = Duration.ofMinutes(15);
 
     private final AdminBackendClients backends;
+private final LockedDataGuard lockedData;
     private final CatalogueChangeListeners changes;
     private final PolicyExplainer policyExplainer;
     private final IamExecutor iam;
@@ -78,8 +82,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     }
 
     AdminGrpcService(
-            AdminBackendClients backends,
-            StorageNodeClients storageNodes,
+            AdminBackendClients backends, LockedDataGuard lockedData, StorageNodeClients storageNodes,
             CatalogueChangeListeners changes,
             PolicyExplainer policyExplainer,
             IamExecutor iam,
@@ -97,7 +100,8 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         this.settings = settings;
         this.inviter = inviter;
         this.targetPreparer = targetPreparer;
-        this.nodes = new NodeDrainAndRemovalHandler(backends);
+        this.nodes = new NodeDrainAndRemovalHandler(backends, lockedData);
+this.lockedData = lockedData;
         this.backends = backends;
         this.changes = changes;
     }
@@ -221,7 +225,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         methods.view(
                 AdminServiceGrpc.getGetSweepStateMethod(), r -> backends.blobs().getSweepState(r));
         methods.change(
-                AdminServiceGrpc.getResumeSweepMethod(), r -> backends.blobs().resumeSweep(r));
+                AdminServiceGrpc.getResumeSweepMethod(), this::resumeSweep);
         methods.view(AdminServiceGrpc.getVerifyBlobsMethod(), r -> damagedBlobFinder.findPage(r, backends.blobs()));
         methods.view(
                 AdminServiceGrpc.getFindObjectsOfBlobsMethod(),
@@ -322,7 +326,12 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         return invalidateEverything(ImportIdentityResponse.getDefaultInstance());
     }
 
-    private Bucket createBucket(CreateTenantBucketRequest request) {
+    private SweepState resumeSweep(ResumeSweepRequest request) {
+lockedData.requireConfirmation(request.getLossConfirmation(), LossConfirmation.SWEEP, "anvil admin sweep resume");
+return backends.blobs().resumeSweep(request);
+}
+
+private Bucket createBucket(CreateTenantBucketRequest request) {
         return invalidate(backends.buckets()
                 .createBucket(CreateBucketRequest.newBuilder()
                         .setName(request.getName())

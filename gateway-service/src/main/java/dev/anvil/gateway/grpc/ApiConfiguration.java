@@ -70,6 +70,7 @@ class ApiConfiguration {
     @ConditionalOnBooleanProperty("anvil.gateway.api.admin")
     AdminGrpcService adminGrpcService(
             AdminBackendClients backends,
+            LockedDataGuard lockedData,
             StorageNodeClients storageNodes,
             CatalogueChangeListeners changes,
             PolicyExplainer policies,
@@ -84,6 +85,7 @@ class ApiConfiguration {
 
         return new AdminGrpcService(
                 backends,
+                lockedData,
                 storageNodes,
                 changes,
                 policies,

@@ -18,9 +18,11 @@ import java.util.List;
 /** Counts the shards on the drives of a node, and prevents the removal of a node that still has some. */
 final class NodeDrainAndRemovalHandler {
     private final AdminBackendClients backends;
+    private final LockedDataGuard lockedData;
 
-    NodeDrainAndRemovalHandler(AdminBackendClients backends) {
+    NodeDrainAndRemovalHandler(AdminBackendClients backends, LockedDataGuard lockedData) {
         this.backends = backends;
+        this.lockedData = lockedData;
     }
 
     CountNodeShardsResponse countShards(String node) {
@@ -77,7 +79,13 @@ final class NodeDrainAndRemovalHandler {
         SetNodeStateRequest request = services.getFirst().getName().equals(named.getNodeId())
                 ? named.toBuilder().setNodeId(nodeId(services.getFirst())).build()
                 : named;
-        if (request.getState() == NodeState.NODE_STATE_DECOMMISSIONED && !request.getAcceptLoss()) {
+        boolean removal = request.getState() == NodeState.NODE_STATE_DECOMMISSIONED;
+        if (removal && request.getAcceptLoss()) {
+            lockedData.requireConfirmation(
+                    named.getLossConfirmation(),
+                    named.getNodeId(),
+                    "anvil admin nodes decommission " + request.getNodeId() + " --accept-loss");
+        } else if (removal) {
             long shards = countShards(request.getNodeId()).getDrivesList().stream()
                     .mapToLong(DriveShards::getShards)
                     .sum();

@@ -32,6 +32,7 @@ import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
+import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.request.RequestIdServerInterceptor;
 import io.grpc.Attributes;
@@ -159,6 +160,10 @@ final class MemoryApi implements AutoCloseable {
                         new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel)))
                 .addService(new AdminGrpcService(
                         new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel),
+                        new LockedDataGuard(
+                                new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel),
+                                ClusterSecret.of("the secret of the cluster"),
+                                gateway.clock),
                         new StorageNodeClients(() -> ClusterView.EMPTY, _ -> metadataChannel),
                         changes,
                         new PolicyExplainer(

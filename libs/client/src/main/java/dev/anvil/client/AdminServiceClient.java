@@ -541,8 +541,9 @@ public final class AdminServiceClient {
         return SweepState.of(withDeadline().getSweepState(GetSweepStateRequest.getDefaultInstance()));
     }
 
-    public SweepState resumeSweep() {
-        return SweepState.of(withDeadline().resumeSweep(ResumeSweepRequest.getDefaultInstance()));
+    /** @param lossConfirmation the proof of the cluster secret; may be empty unless locked data exists */
+public SweepState resumeSweep(String lossConfirmation) {
+        return SweepState.of(withDeadline().resumeSweep(ResumeSweepRequest.newBuilder().setLossConfirmation(lossConfirmation).build()));
     }
 
     /** Returns the newest entries. Further pages are requested while the stream is read. */
@@ -642,12 +643,13 @@ public final class AdminServiceClient {
     /**
      * @param state up, draining or decommissioned
      * @param acceptLoss whether the node may be removed although it still has shards of objects
+     * @param lossConfirmation the proof of the cluster secret, which is needed for that if locked data exists
      */
-    public ClusterInfo setNodeState(String nodeId, String state, boolean acceptLoss) {
+    public ClusterInfo setNodeState(String nodeId, String state, boolean acceptLoss, String lossConfirmation) {
         return ClusterInfo.of(stub.withDeadlineAfter(SHARD_COUNT_DEADLINE_SECONDS, TimeUnit.SECONDS)
                 .setNodeState(SetNodeStateRequest.newBuilder()
                         .setNodeId(nodeId)
-                        .setAcceptLoss(acceptLoss)
+                        .setAcceptLoss(acceptLoss).setLossConfirmation(lossConfirmation)
                         .setState(NodeState.valueOf(ProtoEnumNames.constant(state, "NODE_STATE_")))
                         .build()));
     }

@@ -9,6 +9,7 @@ import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.blob.BlobPlacementStore;
 import dev.anvil.metadata.blob.BlobReferenceFinder;
+import dev.anvil.metadata.blob.LockedDataFinder;
 import dev.anvil.metadata.blob.PostRestoreDeletionHalt;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
@@ -18,6 +19,8 @@ import dev.anvil.metadata.v1.CountShardsRequest;
 import dev.anvil.metadata.v1.CountShardsResponse;
 import dev.anvil.metadata.v1.DescribeCatalogueRequest;
 import dev.anvil.metadata.v1.DescribeCatalogueResponse;
+import dev.anvil.metadata.v1.FindLocksRequest;
+import dev.anvil.metadata.v1.FindLocksResponse;
 import dev.anvil.metadata.v1.FindObjectsOfBlobsRequest;
 import dev.anvil.metadata.v1.FindObjectsOfBlobsResponse;
 import dev.anvil.metadata.v1.ForgetShardsRequest;
@@ -68,6 +71,7 @@ final class BlobCatalogueService extends UnaryGrpcService {
     private final BlobPlacementStore blobs;
     private final BlobReferenceFinder referenceFinder;
     private final PostRestoreDeletionHalt deletionHalt;
+    private final LockedDataFinder lockedData;
     private final Optional<AuditLog> audit;
 
     /** @param audit present if this process also serves the global database */
@@ -75,11 +79,13 @@ final class BlobCatalogueService extends UnaryGrpcService {
             BlobPlacementStore blobs,
             BlobReferenceFinder referenceFinder,
             PostRestoreDeletionHalt deletionHalt,
+            LockedDataFinder lockedData,
             Optional<AuditLog> audit) {
         super(BlobCatalogueGrpc.getServiceDescriptor());
         this.blobs = blobs;
         this.referenceFinder = referenceFinder;
         this.deletionHalt = deletionHalt;
+        this.lockedData = lockedData;
         this.audit = audit;
     }
 
@@ -224,6 +230,10 @@ final class BlobCatalogueService extends UnaryGrpcService {
                     after.epoch());
         }
         return message(after);
+    }
+
+    FindLocksResponse findLocks(FindLocksRequest request) {
+        return FindLocksResponse.newBuilder().setFound(lockedData.mayExist()).build();
     }
 
     SweepState getSweepState(GetSweepStateRequest request) {

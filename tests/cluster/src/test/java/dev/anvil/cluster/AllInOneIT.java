@@ -308,7 +308,7 @@ class AllInOneIT extends EndToEndChecks {
             }
         }
         try (OperatorChanges operator = new OperatorChanges(
-                suite.apiEndpoint(), suite.keys().id(), suite.keys().secret())) {
+                suite.apiEndpoint(), suite.keys().id(), suite.keys().secret(), suite.value("ANVIL_CLUSTER_SECRET"))) {
             Map<String, List<String>> noted = operator.makeAll(waitingTask());
             assertThat(noted.keySet()).isEqualTo(OperatorChanges.all());
             assertThat(noted)

@@ -1,5 +1,7 @@
 package dev.anvil.cluster.peer;
 
+import java.time.Instant;
+import dev.anvil.model.crypto.LossConfirmation;
 import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CallIamRequest;
@@ -69,10 +71,12 @@ public final class OperatorChanges implements AutoCloseable {
     public static final List<String> VERSIONED_BUCKETS = List.of("audited-originals", "audited-replicas");
 
     private final ManagedChannel channel;
+private final LossConfirmation confirmations;
     private final ReplicationTarget ownStore;
     private final AdminServiceBlockingStub admin;
 
-    public OperatorChanges(URI api, String clientId, String clientSecret) {
+    public OperatorChanges(URI api, String clientId, String clientSecret, String clusterSecret) {
+confirmations = LossConfirmation.withSecret(clusterSecret);
         channel = ManagedChannelBuilder.forAddress(api.getHost(), api.getPort())
                 .usePlaintext()
                 .build();
@@ -149,7 +153,7 @@ public final class OperatorChanges implements AutoCloseable {
                 () -> admin.deleteSetting(DeleteSettingRequest.newBuilder()
                         .setName("webhook/audited")
                         .build()));
-        changes.put("ResumeSweep", () -> admin.resumeSweep(ResumeSweepRequest.getDefaultInstance()));
+        changes.put("ResumeSweep", () -> admin.resumeSweep(ResumeSweepRequest.newBuilder().setLossConfirmation(confirmations.create(LossConfirmation.SWEEP, Instant.now())).build()));
         changes.put("PauseRebalancing", () -> admin.pauseRebalancing(PauseRebalancingRequest.getDefaultInstance()));
         changes.put("RotateKeys", () -> admin.rotateKeys(RotateKeysRequest.getDefaultInstance()));
         changes.put("SetNodeState", this::tellANode);
