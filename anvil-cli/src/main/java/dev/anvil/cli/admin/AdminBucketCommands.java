@@ -128,6 +128,20 @@ final class AdminBucketCommands {
     }
 
     @Command(
+            name = "delete-policy",
+            description = "Delete the policy of any tenant's bucket, for example one that locks its users out.",
+            mixinStandardHelpOptions = true)
+    int deletePolicy(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
+        String bucket = name.value();
+        return admin.run(
+                server -> {
+                    server.deleteBucketPolicy(bucket);
+                    return Map.of("bucket", bucket);
+                },
+                _ -> "deleted the policy of bucket " + bucket);
+    }
+
+    @Command(
             name = "delete",
             description = "Delete a bucket of any tenant. It must be empty.",
             mixinStandardHelpOptions = true)

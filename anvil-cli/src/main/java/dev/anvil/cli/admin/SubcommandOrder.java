@@ -21,6 +21,7 @@ final class SubcommandOrder implements IModelTransformer {
             "reset-secret",
             "rotate",
             "set-public-access",
+            "delete-policy",
             "delete",
             "test",
             "count",

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
  * any policy applies first. In the bucket's own account, either the caller's policies or the bucket policy must allow
  * an action, for callers of other accounts both. Permissions boundaries and session policies limit the caller's
  * policies. Otherwise access control lists decide. Everything else is denied, and also everything that the policy of
- * the access key does not allow.
+ * the access key does not allow. Only the root user of an account can change a bucket policy that denies it.
  */
 @Component
 public final class Authorizer {
@@ -209,7 +209,11 @@ public final class Authorizer {
         return caller instanceof Caller.App app && bucket.isOwnedBy(app.tenant().id());
     }
 
-    private static boolean isWithinTenant(Caller.App app, Resource resource) {
+    private static boolean isRoot(Caller caller) {
+return caller instanceof Caller.App app && app.root();
+}
+
+private static boolean isWithinTenant(Caller.App app, Resource resource) {
         Bucket bucket = bucketOf(resource);
         return bucket == null || isBucketOwner(app, bucket);
     }
@@ -288,7 +292,7 @@ public final class Authorizer {
             return AuthorizationResult.denied(callerResult.reason());
         }
         boolean callerAllowed = callerResult.decision() != PolicyDecision.NO_MATCH;
-        if (sameAccount && callerAllowed && requirement.isBucketPolicyAction()) {
+        if (sameAccount && callerAllowed && isRoot(request.caller()) && requirement.isBucketPolicyAction()) {
             return AuthorizationResult.allowed(callerResult.reason());
         }
         if (requirement.action().concernsHistory()

@@ -58,7 +58,7 @@ public record RequiredPermission(
 
     /**
      * Returns whether the action reads or changes the bucket policy itself. A bucket policy cannot deny these actions
-     * to the bucket's owner.
+     * to the root user of the bucket's account.
      */
     boolean isBucketPolicyAction() {
         return BUCKET_POLICY_ACTIONS.contains(policyAction);

@@ -1,8 +1,5 @@
 package dev.anvil.gateway.grpc;
 
-import dev.anvil.metadata.v1.ResumeSweepRequest;
-import dev.anvil.metadata.v1.SweepState;
-import dev.anvil.model.crypto.LossConfirmation;
 import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.admin.v1.CallIamResponse;
@@ -39,8 +36,11 @@ import dev.anvil.metadata.v1.PolicyRequest;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
 import dev.anvil.metadata.v1.PutReplicationRequest;
 import dev.anvil.metadata.v1.Replication;
+import dev.anvil.metadata.v1.ResumeSweepRequest;
+import dev.anvil.metadata.v1.SweepState;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.BucketName;
+import dev.anvil.model.crypto.LossConfirmation;
 import dev.anvil.policy.PublicReadPolicyEditor;
 import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -63,7 +63,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private static final Duration INVITATION_VALIDITY = Duration.ofMinutes(15);
 
     private final AdminBackendClients backends;
-private final LockedDataGuard lockedData;
+    private final LockedDataGuard lockedData;
     private final CatalogueChangeListeners changes;
     private final PolicyExplainer policyExplainer;
     private final IamExecutor iam;
@@ -82,7 +82,9 @@ private final LockedDataGuard lockedData;
     }
 
     AdminGrpcService(
-            AdminBackendClients backends, LockedDataGuard lockedData, StorageNodeClients storageNodes,
+            AdminBackendClients backends,
+            LockedDataGuard lockedData,
+            StorageNodeClients storageNodes,
             CatalogueChangeListeners changes,
             PolicyExplainer policyExplainer,
             IamExecutor iam,
@@ -101,7 +103,7 @@ private final LockedDataGuard lockedData;
         this.inviter = inviter;
         this.targetPreparer = targetPreparer;
         this.nodes = new NodeDrainAndRemovalHandler(backends, lockedData);
-this.lockedData = lockedData;
+        this.lockedData = lockedData;
         this.backends = backends;
         this.changes = changes;
     }
@@ -195,6 +197,7 @@ this.lockedData = lockedData;
                 AdminServiceGrpc.getUpdateBucketMethod(),
                 r -> invalidate(backends.buckets().updateBucket(r)));
         methods.change(AdminServiceGrpc.getSetBucketPublicAccessMethod(), this::setPublicAccess);
+        methods.change(AdminServiceGrpc.getDeleteBucketPolicyMethod(), this::deleteBucketPolicy);
         methods.change(AdminServiceGrpc.getDeleteBucketMethod(), this::deleteBucket);
 
         methods.view(
@@ -224,8 +227,7 @@ this.lockedData = lockedData;
 
         methods.view(
                 AdminServiceGrpc.getGetSweepStateMethod(), r -> backends.blobs().getSweepState(r));
-        methods.change(
-                AdminServiceGrpc.getResumeSweepMethod(), this::resumeSweep);
+        methods.change(AdminServiceGrpc.getResumeSweepMethod(), this::resumeSweep);
         methods.view(AdminServiceGrpc.getVerifyBlobsMethod(), r -> damagedBlobFinder.findPage(r, backends.blobs()));
         methods.view(
                 AdminServiceGrpc.getFindObjectsOfBlobsMethod(),
@@ -327,11 +329,12 @@ this.lockedData = lockedData;
     }
 
     private SweepState resumeSweep(ResumeSweepRequest request) {
-lockedData.requireConfirmation(request.getLossConfirmation(), LossConfirmation.SWEEP, "anvil admin sweep resume");
-return backends.blobs().resumeSweep(request);
-}
+        lockedData.requireConfirmation(
+                request.getLossConfirmation(), LossConfirmation.SWEEP, "anvil admin sweep resume");
+        return backends.blobs().resumeSweep(request);
+    }
 
-private Bucket createBucket(CreateTenantBucketRequest request) {
+    private Bucket createBucket(CreateTenantBucketRequest request) {
         return invalidate(backends.buckets()
                 .createBucket(CreateBucketRequest.newBuilder()
                         .setName(request.getName())
@@ -353,6 +356,14 @@ private Bucket createBucket(CreateTenantBucketRequest request) {
             setting.setDocument(policy).setPublicPolicy(request.getPublic());
         }
         return invalidate(backends.buckets().putBucketSetting(setting.build()));
+    }
+
+    private Bucket deleteBucketPolicy(LookUpBucketRequest request) {
+        return invalidate(backends.buckets()
+                .putBucketSetting(PutBucketSettingRequest.newBuilder()
+                        .setName(request.getName())
+                        .setSetting(BucketSetting.POLICY.documentName())
+                        .build()));
     }
 
     private Bucket bucket(String name) {

@@ -493,6 +493,12 @@ public final class AdminServiceClient {
                         .build());
     }
 
+    public void deleteBucketPolicy(String name) {
+        var _ = withDeadline()
+                .deleteBucketPolicy(
+                        LookUpBucketRequest.newBuilder().setName(name).build());
+    }
+
     public void deleteBucket(String name) {
         var _ = withDeadline()
                 .deleteBucket(LookUpBucketRequest.newBuilder().setName(name).build());
@@ -542,8 +548,11 @@ public final class AdminServiceClient {
     }
 
     /** @param lossConfirmation the proof of the cluster secret; may be empty unless locked data exists */
-public SweepState resumeSweep(String lossConfirmation) {
-        return SweepState.of(withDeadline().resumeSweep(ResumeSweepRequest.newBuilder().setLossConfirmation(lossConfirmation).build()));
+    public SweepState resumeSweep(String lossConfirmation) {
+        return SweepState.of(withDeadline()
+                .resumeSweep(ResumeSweepRequest.newBuilder()
+                        .setLossConfirmation(lossConfirmation)
+                        .build()));
     }
 
     /** Returns the newest entries. Further pages are requested while the stream is read. */
@@ -649,7 +658,8 @@ public SweepState resumeSweep(String lossConfirmation) {
         return ClusterInfo.of(stub.withDeadlineAfter(SHARD_COUNT_DEADLINE_SECONDS, TimeUnit.SECONDS)
                 .setNodeState(SetNodeStateRequest.newBuilder()
                         .setNodeId(nodeId)
-                        .setAcceptLoss(acceptLoss).setLossConfirmation(lossConfirmation)
+                        .setAcceptLoss(acceptLoss)
+                        .setLossConfirmation(lossConfirmation)
                         .setState(NodeState.valueOf(ProtoEnumNames.constant(state, "NODE_STATE_")))
                         .build()));
     }

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.s3.acl;
 
+import dev.anvil.policy.EffectivePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.auth.Caller;
@@ -111,8 +112,16 @@ class CrossTenantAccessTest {
     }
 
     @Test
-    void denialAppliesToTheOwnerExceptForThePolicyItself() {
+    void onlyTheRootUserCanChangeAPolicyThatDeniesIt() {
         gateway.send("PUT", "/photos?policy", policy("Deny", "*", "s3:*", "*"));
+for (Caller denied : new Caller[] {OWNER, asRoot(OTHER_TENANT)}) {
+gateway.as(denied);
+assertThat(gateway.send("GET", "/photos?policy").status()).isEqualTo(403);
+assertThat(gateway.send("DELETE", "/photos?policy").status()).isEqualTo(403);
+assertThat(gateway.send("PUT", "/photos?policy", policy("Allow", "*", "s3:*", "*")).status()).isEqualTo(403);
+}
+
+gateway.as(asRoot(OWNER));
         assertThat(gateway.send("GET", "/photos/cat").status()).isEqualTo(403);
         assertThat(gateway.send("GET", "/photos?acl").status()).isEqualTo(403);
         assertThat(gateway.send("GET", "/photos?policy").status()).isEqualTo(200);
@@ -351,4 +360,9 @@ class CrossTenantAccessTest {
         return """
                 {"Version":"2012-10-17","Statement":[{"Effect":"%s","Principal":"%s","Action":"%s","Resource":"%s"}]}""".formatted(effect, principal, action, arn);
     }
+
+private static Caller asRoot(Caller caller) {
+Caller.App app = (Caller.App) caller;
+return new Caller.App(app.id(), app.name(), app.tenant(), app.accessKeyId(), app.arn(), app.userId(), true, EffectivePermissions.ROOT, app.principal(), app.tags(), null, null);
+}
 }

@@ -1,7 +1,5 @@
 package dev.anvil.cluster.peer;
 
-import java.time.Instant;
-import dev.anvil.model.crypto.LossConfirmation;
 import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CallIamRequest;
@@ -46,12 +44,14 @@ import dev.anvil.metadata.v1.UpdateAppRequest;
 import dev.anvil.metadata.v1.UpdateBucketRequest;
 import dev.anvil.metadata.v1.UpdateRegionRequest;
 import dev.anvil.metadata.v1.UpdateTenantRequest;
+import dev.anvil.model.crypto.LossConfirmation;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.MetadataUtils;
 import java.net.URI;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,12 +71,12 @@ public final class OperatorChanges implements AutoCloseable {
     public static final List<String> VERSIONED_BUCKETS = List.of("audited-originals", "audited-replicas");
 
     private final ManagedChannel channel;
-private final LossConfirmation confirmations;
+    private final LossConfirmation confirmations;
     private final ReplicationTarget ownStore;
     private final AdminServiceBlockingStub admin;
 
     public OperatorChanges(URI api, String clientId, String clientSecret, String clusterSecret) {
-confirmations = LossConfirmation.withSecret(clusterSecret);
+        confirmations = LossConfirmation.withSecret(clusterSecret);
         channel = ManagedChannelBuilder.forAddress(api.getHost(), api.getPort())
                 .usePlaintext()
                 .build();
@@ -153,7 +153,11 @@ confirmations = LossConfirmation.withSecret(clusterSecret);
                 () -> admin.deleteSetting(DeleteSettingRequest.newBuilder()
                         .setName("webhook/audited")
                         .build()));
-        changes.put("ResumeSweep", () -> admin.resumeSweep(ResumeSweepRequest.newBuilder().setLossConfirmation(confirmations.create(LossConfirmation.SWEEP, Instant.now())).build()));
+        changes.put(
+                "ResumeSweep",
+                () -> admin.resumeSweep(ResumeSweepRequest.newBuilder()
+                        .setLossConfirmation(confirmations.create(LossConfirmation.SWEEP, Instant.now()))
+                        .build()));
         changes.put("PauseRebalancing", () -> admin.pauseRebalancing(PauseRebalancingRequest.getDefaultInstance()));
         changes.put("RotateKeys", () -> admin.rotateKeys(RotateKeysRequest.getDefaultInstance()));
         changes.put("SetNodeState", this::tellANode);
@@ -264,6 +268,10 @@ confirmations = LossConfirmation.withSecret(clusterSecret);
                         .setName(BUCKET)
                         .setPublic(true)
                         .build()));
+        changes.put(
+                "DeleteBucketPolicy",
+                () -> admin.deleteBucketPolicy(
+                        LookUpBucketRequest.newBuilder().setName(BUCKET).build()));
         changes.put(
                 "DeleteBucket",
                 () -> admin.deleteBucket(
