@@ -210,10 +210,10 @@ public final class Authorizer {
     }
 
     private static boolean isRoot(Caller caller) {
-return caller instanceof Caller.App app && app.root();
-}
+        return caller instanceof Caller.App app && app.root();
+    }
 
-private static boolean isWithinTenant(Caller.App app, Resource resource) {
+    private static boolean isWithinTenant(Caller.App app, Resource resource) {
         Bucket bucket = bucketOf(resource);
         return bucket == null || isBucketOwner(app, bucket);
     }
@@ -283,7 +283,7 @@ private static boolean isWithinTenant(Caller.App app, Resource resource) {
                 request.caller() instanceof Caller.App app ? app.permissions() : EffectivePermissions.NONE;
         if (requirement.dependsOnObject()
                 && request.object() instanceof ObjectLookupState.NotLookedUp
-                && (accessControl.policy().dependsOnTags() || permissions.dependsOnTags())) {
+                && (accessControl.policy().dependsOnObjectOrBody() || permissions.dependsOnObjectOrBody())) {
             return AuthorizationResult.DEPENDS;
         }
         PolicyRequest policyRequest = policyRequest(request, conditionKeysOf(bucket, request.conditionKeys()));

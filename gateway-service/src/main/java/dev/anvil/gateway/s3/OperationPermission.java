@@ -73,6 +73,13 @@ public record OperationPermission(
                 true);
     }
 
+    /** The handler reads the document, on which policies can depend, and calls {@link S3RequestAuthorizer} again. */
+    static OperationPermission lockChange(String policyAction) {
+        String action = SERVICE + policyAction;
+        return new OperationPermission(
+                Scope.TARGET, AppPolicyAction.OBJECT_WRITE, action, action, RequiredAclPermission.NONE, true);
+    }
+
     static OperationPermission deletion(Scope scope) {
         return new OperationPermission(
                 scope,

@@ -24,10 +24,11 @@ import dev.anvil.policy.ConditionContext;
 import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.Rfc2047HeaderCodec;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -53,21 +54,11 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
 
     /** The prefixes of the headers that only describe a new object. */
     private static final List<String> OF_NEW_OBJECTS = List.of(
-            "x-amz-server-side-encryption",
-            "x-amz-object-lock-",
-            "x-amz-storage-class",
-            "x-amz-website-redirect-location",
-            "x-amz-meta-");
+            "x-amz-server-side-encryption", "x-amz-storage-class", "x-amz-website-redirect-location", "x-amz-meta-");
 
     /** The prefixes of the headers that are decoded before they are stored. Policies must see the stored values. */
     private static final List<String> STORED =
             List.of("x-amz-tagging", "x-amz-storage-class", "x-amz-website-redirect-location", "x-amz-meta-");
-
-    /** Condition keys whose names differ from those of the headers. */
-    private static final Map<String, String> LOCK_HEADERS = Map.of(
-            "s3:object-lock-mode", "x-amz-object-lock-mode",
-            "s3:object-lock-legal-hold", "x-amz-object-lock-legal-hold",
-            "s3:object-lock-retain-until-date", "x-amz-object-lock-retain-until-date");
 
     RequestConditionKeys {
         existingTags = List.copyOf(existingTags);
@@ -108,8 +99,12 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
             case "s3:requestobjecttagkeys" -> requestTags().map(Tag::key).toList();
             case "s3:signatureversion" -> signatureVersion();
             case "s3:authtype" -> authType();
-            case "s3:object-lock-mode", "s3:object-lock-legal-hold", "s3:object-lock-retain-until-date" ->
-                header(LOCK_HEADERS.getOrDefault(name, name));
+            case "s3:object-lock-mode" -> header("x-amz-object-lock-mode");
+            case "s3:object-lock-legal-hold" -> header("x-amz-object-lock-legal-hold");
+            case "s3:object-lock-retain-until-date" ->
+                retainUntil().map(Instant::toString).toList();
+            case "s3:object-lock-remaining-retention-days" ->
+                retainUntil().map(this::daysUntil).toList();
             default ->
                 new ConnectionConditionKeys(
                                 context.origin().clientAddress(),
@@ -133,6 +128,19 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
         return (isStored ? Rfc2047HeaderCodec.decode(context.headers()) : context.headers()).all(name);
     }
 
+    /** A malformed date is ignored here and refused by the handler. */
+    private Stream<Instant> retainUntil() {
+        return header("x-amz-object-lock-retain-until-date").stream()
+                .flatMap(text -> HttpDates.parseIso(text.strip()).stream());
+    }
+
+    /** A day that has begun counts, so that no retention exceeds a maximum. */
+    private String daysUntil(Instant end) {
+        return Long.toString(Math.ceilDiv(
+                Duration.between(context.received(), end).toSeconds(),
+                Duration.ofDays(1).toSeconds()));
+    }
+
     private boolean isApplied(String header) {
         S3Operation operation = context.operation();
         boolean upload = UPLOADS.contains(operation);
@@ -144,6 +152,12 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
         }
         if (header.startsWith("x-amz-meta-") && operation == COPY_OBJECT) {
             return copyReplaces("x-amz-metadata-directive");
+        }
+        if (header.startsWith("x-amz-object-lock-")) {
+            // The handlers of these two replace the headers by the values of their documents.
+            return upload
+                    || operation == S3Operation.PUT_OBJECT_RETENTION
+                    || operation == S3Operation.PUT_OBJECT_LEGAL_HOLD;
         }
         if (OF_NEW_OBJECTS.stream().anyMatch(header::startsWith)) {
             return upload;

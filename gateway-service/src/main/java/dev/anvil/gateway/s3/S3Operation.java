@@ -16,6 +16,7 @@ import static dev.anvil.gateway.s3.OperationPermission.Scope.TARGET;
 import static dev.anvil.gateway.s3.OperationPermission.afterLookup;
 import static dev.anvil.gateway.s3.OperationPermission.deletion;
 import static dev.anvil.gateway.s3.OperationPermission.listing;
+import static dev.anvil.gateway.s3.OperationPermission.lockChange;
 import static dev.anvil.gateway.s3.OperationPermission.preflight;
 import static dev.anvil.gateway.s3.OperationPermission.uploadByForm;
 import static dev.anvil.gateway.s3.Route.account;
@@ -99,9 +100,9 @@ public enum S3Operation {
     PUT_OBJECT_TAGGING(object(PUT, "tagging"), afterLookup(OBJECT_WRITE, "PutObjectTagging")),
     DELETE_OBJECT_TAGGING(object(DELETE, "tagging"), afterLookup(OBJECT_WRITE, "DeleteObjectTagging")),
     GET_OBJECT_RETENTION(object(GET, "retention"), OBJECT_READ),
-    PUT_OBJECT_RETENTION(object(PUT, "retention"), OBJECT_WRITE),
+    PUT_OBJECT_RETENTION(object(PUT, "retention"), lockChange("PutObjectRetention")),
     GET_OBJECT_LEGAL_HOLD(object(GET, "legal-hold"), OBJECT_READ),
-    PUT_OBJECT_LEGAL_HOLD(object(PUT, "legal-hold"), OBJECT_WRITE),
+    PUT_OBJECT_LEGAL_HOLD(object(PUT, "legal-hold"), lockChange("PutObjectLegalHold")),
 
     // Settings of buckets.
     GET_BUCKET_ACL(bucket(GET, "acl"), BUCKET_READ, READ_ACP),

@@ -23,6 +23,7 @@ import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.CpuTimeSlicer;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -144,6 +145,20 @@ public final class S3RequestAuthorizer {
         if (result.isExplicitDenial()) {
             throw authorizer.denial(replacement, result).toError();
         }
+    }
+
+    /**
+     * Called when the document of a request that changes a retention or a legal hold was read.
+     *
+     * @return the request with this lock in its headers, from which policy conditions read it
+     */
+    public S3RequestContext authorizeLockChange(S3Request.OfObject request, Map<String, String> lockHeaders) {
+        S3RequestContext sent = request.context();
+        S3RequestContext context = sent.withHeaders(
+                sent.headers().withoutPrefix("x-amz-object-lock-").with(lockHeaders));
+        refuseIfDenied(authorizationRequest(context, AppPolicyAction.OBJECT_WRITE, request.resource())
+                .withObject(new ObjectLookupState.Absent(), RequestConditionKeys.of(context)));
+        return context;
     }
 
     /** Returns whether the caller may replace the policy of the bucket, which only callers of its account can. */

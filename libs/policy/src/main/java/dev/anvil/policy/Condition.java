@@ -63,8 +63,10 @@ record Condition(Quantifier quantifier, ConditionOperator operator, boolean ifEx
                 && values.stream().noneMatch(Condition::allowsAnyValue);
     }
 
-    boolean dependsOnTags() {
-        return ConditionKeyClassifier.isObjectTag(key) || ConditionKeyClassifier.isRequestTag(key);
+    boolean dependsOnObjectOrBody() {
+        return ConditionKeyClassifier.isObjectTag(key)
+                || ConditionKeyClassifier.isRequestTag(key)
+                || ConditionKeyClassifier.isObjectLock(key);
     }
 
     /** Returns whether the condition is independent of the principal. */

@@ -7,6 +7,7 @@ import java.util.Set;
 final class ConditionKeyClassifier {
     private static final String OBJECT_TAG = "s3:existingobjecttag/";
     private static final String REQUEST_TAG = "s3:requestobjecttag";
+    private static final String OBJECT_LOCK = "s3:object-lock-";
     /** With one of these keys, a statement for all users can be restricted to specific ones. */
     private static final Set<String> RESTRICTING_CALLERS = Set.of(
             "aws:sourceip",
@@ -33,10 +34,14 @@ final class ConditionKeyClassifier {
         return key.regionMatches(true, 0, REQUEST_TAG, 0, REQUEST_TAG.length());
     }
 
+    static boolean isObjectLock(String key) {
+        return key.regionMatches(true, 0, OBJECT_LOCK, 0, OBJECT_LOCK.length());
+    }
+
     static boolean describesNewObject(String key) {
         String name = key.toLowerCase(Locale.ROOT);
         return isRequestTag(name)
-                || name.startsWith("s3:object-lock-")
+                || isObjectLock(name)
                 || (name.startsWith("s3:x-amz-") && !name.equals("s3:x-amz-content-sha256"));
     }
 

@@ -112,15 +112,15 @@ public record EffectivePermissions(
         return result;
     }
 
-    /** Returns whether the decision can depend on the tags of the object or of the request. */
-    public boolean dependsOnTags() {
-        if (identityPolicy.dependsOnTags()
-                || (accessKeyPolicy != null && accessKeyPolicy.dependsOnTags())
-                || (userSessionPolicy != null && userSessionPolicy.dependsOnTags())) {
+    /** Returns whether the decision can depend on the object's tags, or on the tags or the lock in a request. */
+    public boolean dependsOnObjectOrBody() {
+        if (identityPolicy.dependsOnObjectOrBody()
+                || (accessKeyPolicy != null && accessKeyPolicy.dependsOnObjectOrBody())
+                || (userSessionPolicy != null && userSessionPolicy.dependsOnObjectOrBody())) {
             return true;
         }
         for (Policy limit : limits) {
-            if (limit.dependsOnTags()) {
+            if (limit.dependsOnObjectOrBody()) {
                 return true;
             }
         }

@@ -102,10 +102,10 @@ public record Policy(List<Statement> statements) {
         return statements.stream().anyMatch(Statement::isPublic);
     }
 
-    /** Returns whether the decision can depend on the tags of the object or of the request. */
-    public boolean dependsOnTags() {
+    /** Returns whether the decision can depend on the object's tags, or on the tags or the lock in a request. */
+    public boolean dependsOnObjectOrBody() {
         for (Statement statement : statements) {
-            if (statement.dependsOnTags()) {
+            if (statement.dependsOnObjectOrBody()) {
                 return true;
             }
         }

@@ -52,10 +52,10 @@ record Statement(
                 && conditions.stream().noneMatch(Condition::restrictsCallers);
     }
 
-    /** Returns whether the decision can depend on the tags of the object or of the request. */
-    boolean dependsOnTags() {
+    /** Returns whether the decision can depend on the object's tags, or on the tags or the lock in a request. */
+    boolean dependsOnObjectOrBody() {
         for (Condition condition : conditions) {
-            if (condition.dependsOnTags()) {
+            if (condition.dependsOnObjectOrBody()) {
                 return true;
             }
         }

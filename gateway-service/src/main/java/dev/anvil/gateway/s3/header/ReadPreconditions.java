@@ -1,5 +1,6 @@
 package dev.anvil.gateway.s3.header;
 
+import dev.anvil.gateway.s3.HttpDates;
 import dev.anvil.model.ETag;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;

@@ -2,6 +2,7 @@ package dev.anvil.gateway.s3.header;
 
 import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
+import dev.anvil.gateway.s3.HttpDates;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.model.VersionId;
 import dev.anvil.s3.error.S3ErrorCode;

@@ -6,8 +6,8 @@ import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.s3.HttpDates;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.header.HttpDates;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.ReplicaHeaders;
@@ -17,6 +17,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -119,6 +120,21 @@ public final class ObjectLockHeaders {
     /** Returns whether the client requests to bypass governance mode; the permission is checked separately. */
     public static boolean requestsBypass(RequestHeaders headers) {
         return headers.first(BYPASS).filter("true"::equalsIgnoreCase).isPresent();
+    }
+
+    /** Returns the headers with which an upload would request this retention. */
+    public static Map<String, String> ofRetention(@Nullable Retention retention) {
+        return retention == null
+                ? Map.of()
+                : Map.of(
+                        MODE,
+                        retention.mode().name(),
+                        RETAIN_UNTIL,
+                        retention.until().toString());
+    }
+
+    public static Map<String, String> ofLegalHold(boolean on) {
+        return Map.of(LEGAL_HOLD, on ? "ON" : "OFF");
     }
 
     public static S3Response addTo(S3Response response, ObjectLockAndEncryption protection) {

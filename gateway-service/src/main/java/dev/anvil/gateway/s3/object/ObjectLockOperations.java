@@ -84,11 +84,12 @@ final class ObjectLockOperations implements S3OperationProvider {
                         "Retention",
                         document -> retention(document, request.context().received()))
                 .orElse(null);
+        S3RequestContext authorized = access.authorizeLockChange(request, ObjectLockHeaders.ofRetention(retention));
         BucketObjectLock.require(request.bucket());
         return change(
                 request,
                 new ObjectLockChange.RetentionChange(
-                        retention, mayBypass(access, request.context(), request.bucket(), request.key())));
+                        retention, mayBypass(access, authorized, request.bucket(), request.key())));
     }
 
     /** An empty document removes the retention. */
@@ -127,6 +128,7 @@ final class ObjectLockOperations implements S3OperationProvider {
             case "OFF" -> false;
             default -> throw XmlReader.malformed();
         };
+        S3RequestContext _ = access.authorizeLockChange(request, ObjectLockHeaders.ofLegalHold(on));
         BucketObjectLock.require(request.bucket());
         return change(request, new ObjectLockChange.LegalHoldChange(on));
     }

@@ -1,6 +1,5 @@
 package dev.anvil.gateway.s3.acl;
 
-import dev.anvil.policy.EffectivePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.auth.Caller;
@@ -9,6 +8,8 @@ import dev.anvil.gateway.memory.Reply;
 import dev.anvil.gateway.s3.OperationPermission;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.policy.EffectivePermissions;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -114,14 +115,16 @@ class CrossTenantAccessTest {
     @Test
     void onlyTheRootUserCanChangeAPolicyThatDeniesIt() {
         gateway.send("PUT", "/photos?policy", policy("Deny", "*", "s3:*", "*"));
-for (Caller denied : new Caller[] {OWNER, asRoot(OTHER_TENANT)}) {
-gateway.as(denied);
-assertThat(gateway.send("GET", "/photos?policy").status()).isEqualTo(403);
-assertThat(gateway.send("DELETE", "/photos?policy").status()).isEqualTo(403);
-assertThat(gateway.send("PUT", "/photos?policy", policy("Allow", "*", "s3:*", "*")).status()).isEqualTo(403);
-}
+        for (Caller denied : new Caller[] {OWNER, asRoot(OTHER_TENANT)}) {
+            gateway.as(denied);
+            assertThat(gateway.send("GET", "/photos?policy").status()).isEqualTo(403);
+            assertThat(gateway.send("DELETE", "/photos?policy").status()).isEqualTo(403);
+            assertThat(gateway.send("PUT", "/photos?policy", policy("Allow", "*", "s3:*", "*"))
+                            .status())
+                    .isEqualTo(403);
+        }
 
-gateway.as(asRoot(OWNER));
+        gateway.as(asRoot(OWNER));
         assertThat(gateway.send("GET", "/photos/cat").status()).isEqualTo(403);
         assertThat(gateway.send("GET", "/photos?acl").status()).isEqualTo(403);
         assertThat(gateway.send("GET", "/photos?policy").status()).isEqualTo(200);
@@ -355,14 +358,86 @@ gateway.as(asRoot(OWNER));
                 .isEqualTo("AccessDenied");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "retention,  StringEquals,       mode,                     COMPLIANCE",
+        "retention,  DateGreaterThan,    retain-until-date,        2100-01-01T00:00:00Z",
+        "retention,  NumericGreaterThan, remaining-retention-days, 10",
+        "legal-hold, StringEquals,       legal-hold,               ON"
+    })
+    void conditionsSeeTheLockOfTheDocumentAndNotThatOfHeaders(
+            String setting, String operator, String key, String value) {
+        gateway.send("PUT", "/locked", "x-amz-bucket-object-lock-enabled", "true");
+        gateway.send("PUT", "/locked/cat", "meow");
+        String path = "/locked/cat?" + setting;
+        boolean hold = setting.equals("legal-hold");
+        String far = "2200-01-01T00:00:00Z";
+        String matching = hold ? legalHold("ON") : retention("COMPLIANCE", far);
+        String other = hold
+                ? legalHold("OFF")
+                : retention(
+                        "GOVERNANCE",
+                        gateway.clock.instant().plus(Duration.ofDays(10)).toString());
+        String condition =
+                "\"Condition\":{\"%s\":{\"s3:object-lock-%s\":\"%s\"}},\"Effect\"".formatted(operator, key, value);
+
+        gateway.send(
+                "PUT",
+                "/locked?policy",
+                policy("Deny", "*", "s3:Put*", "locked/*").replace("\"Effect\"", condition));
+        assertThat(gateway.send("PUT", path, matching).status()).isEqualTo(403);
+        assertThat(gateway.send("PUT", path, other).status()).isEqualTo(200);
+
+        gateway.send("PUT", "/locked/cat", "a version without a lock");
+        gateway.send(
+                "PUT",
+                "/locked?policy",
+                policy("Allow", "*", "s3:Put*", "locked/*").replace("\"Effect\"", condition));
+        gateway.as(OTHER_TENANT);
+        String header = "x-amz-object-lock-";
+        assertThat(gateway.send(
+                                "PUT",
+                                path,
+                                other,
+                                header + "mode",
+                                "COMPLIANCE",
+                                header + "retain-until-date",
+                                far,
+                                header + "legal-hold",
+                                "ON")
+                        .status())
+                .isEqualTo(403);
+        assertThat(gateway.send("PUT", path, matching).status()).isEqualTo(200);
+    }
+
+    private static String retention(String mode, String until) {
+        return "<Retention><Mode>" + mode + "</Mode><RetainUntilDate>" + until + "</RetainUntilDate></Retention>";
+    }
+
+    private static String legalHold(String status) {
+        return "<LegalHold><Status>" + status + "</Status></LegalHold>";
+    }
+
     private static String policy(String effect, String principal, String action, String resource) {
         String arn = resource.equals("*") ? "*" : "arn:aws:s3:::" + resource;
         return """
                 {"Version":"2012-10-17","Statement":[{"Effect":"%s","Principal":"%s","Action":"%s","Resource":"%s"}]}""".formatted(effect, principal, action, arn);
     }
 
-private static Caller asRoot(Caller caller) {
-Caller.App app = (Caller.App) caller;
-return new Caller.App(app.id(), app.name(), app.tenant(), app.accessKeyId(), app.arn(), app.userId(), true, EffectivePermissions.ROOT, app.principal(), app.tags(), null, null);
-}
+    private static Caller asRoot(Caller caller) {
+        Caller.App app = (Caller.App) caller;
+        return new Caller.App(
+                app.id(),
+                app.name(),
+                app.tenant(),
+                app.accessKeyId(),
+                app.arn(),
+                app.userId(),
+                true,
+                EffectivePermissions.ROOT,
+                app.principal(),
+                app.tags(),
+                null,
+                null);
+    }
 }

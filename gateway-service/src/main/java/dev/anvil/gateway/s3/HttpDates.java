@@ -1,4 +1,4 @@
-package dev.anvil.gateway.s3.header;
+package dev.anvil.gateway.s3;
 
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -12,7 +12,7 @@ public final class HttpDates {
 
     private HttpDates() {}
 
-    static Optional<Instant> parse(String text) {
+    public static Optional<Instant> parse(String text) {
         try {
             return Optional.of(ZonedDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME)
                     .toInstant());
