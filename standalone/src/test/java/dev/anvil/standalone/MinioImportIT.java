@@ -1,12 +1,15 @@
 package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.gateway.minio.MinioAdminClient;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.SharedInstance;
+import dev.anvil.testkit.Suite;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.net.URI;
@@ -17,7 +20,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -181,6 +186,71 @@ class MinioImportIT {
         }
     }
 
+    @Test
+    void usersGetNoMorePermissionsThanInMinio(Instance up) throws Exception {
+        Optional<Path> program = installed().findFirst();
+        assumeTrue(program.isPresent(), "MinIO is not installed");
+        try (MinioProcess minio = MinioProcess.start(program.get(), folder);
+                S3Client from = minio.s3()) {
+            from.createBucket(create -> create.bucket(plain));
+            put(from, plain, "open");
+            put(from, plain, "secret");
+            String denial = statement("Deny", "secret");
+            putPolicy(minio, "readonly", statement("Allow", "open"));
+            putPolicy(minio, "denial-" + run, denial);
+            putPolicy(minio, "large-" + run, denial + "," + statement("Deny", "x".repeat(7_000)));
+            putPolicy(minio, "changed-" + run, statement("Allow", "*"));
+            addUser(minio, "narrowed", "readonly");
+            addUser(minio, "denied", "readwrite,denial-" + run);
+            addUser(minio, "large", "readwrite,large-" + run);
+            addUser(minio, "changed", "changed-" + run);
+            assertThat(importMinio(up, minio).output()).contains("access key large-" + run + ": it is inactive");
+            putPolicy(minio, "changed-" + run, statement("Allow", "open"));
+
+            Tool.Outcome last = importMinio(up, minio, "--finish");
+
+            assertThat(last.output())
+                    .contains("access key changed-" + run + ": it is inactive", "another text")
+                    .doesNotContain("policy consoleAdmin");
+            assertThat(last.status()).isEqualTo(1);
+            for (URI store : List.of(URI.create(minio.endpoint()), up.s3Endpoint())) {
+                for (String name : List.of("narrowed", "denied", "large", "changed")) {
+                    try (S3Client user =
+                            up.client(store, new Suite.Keys(name + "-" + run, "user-secret"), up.region())) {
+                        assertThatThrownBy(() -> user.getObjectAsBytes(
+                                        get -> get.bucket(plain).key("secret")))
+                                .hasMessageContaining("403");
+                        assertThatThrownBy(() -> user.getObjectAsBytes(
+                                        get -> get.bucket(plain).key("secret").versionId("null")))
+                                .hasMessageContaining("403");
+                        if (name.equals("narrowed") || name.equals("denied")) {
+                            user.headObject(head -> head.bucket(plain).key("open"));
+                        }
+                    }
+                }
+            }
+            // Other tests of this instance expect the predefined policy under this name.
+            MinioAdminClient anvil = new MinioAdminClient(
+                    up.s3Endpoint().toString(), up.keys().id(), up.keys().secret());
+            for (String removal :
+                    List.of("remove-user?accessKey=narrowed-" + run, "remove-canned-policy?name=readonly")) {
+                assertThat(anvil.send(SdkHttpMethod.DELETE, removal, "")).isEqualTo("200");
+            }
+        }
+    }
+
+    private String statement(String effect, String key) {
+        return "{\"Effect\":\"%s\",\"Action\":[\"s3:GetObject\"],\"Resource\":[\"arn:aws:s3:::%s/%s\"]}"
+                .formatted(effect, plain, key);
+    }
+
+    private static void putPolicy(MinioProcess minio, String name, String statements)
+            throws IOException, InterruptedException {
+        String document = "{\"Version\":\"2012-10-17\",\"Statement\":[" + statements + "]}";
+        assertThat(minio.administrator().send(SdkHttpMethod.PUT, "add-canned-policy?name=" + name, document))
+                .isEqualTo("200");
+    }
+
     private static void put(S3Client store, String bucket, String key) {
         store.putObject(put -> put.bucket(bucket).key(key), RequestBody.fromString(key));
     }
@@ -289,20 +359,24 @@ class MinioImportIT {
     }
 
     private void createUser(MinioProcess minio) throws IOException, InterruptedException {
+        putPolicy(minio, "policy-" + run, """
+                {"Effect":"Allow","Action":["admin:*"]},
+                {"Effect":"Allow","Action":["s3:GetObject","s3:ListBucket"],
+                "Resource":["arn:aws:s3:::%1$s","arn:aws:s3:::%1$s/*"]}""".formatted(plain));
+        addUser(minio, "user", "policy-" + run);
+    }
+
+    private void addUser(MinioProcess minio, String name, String policies) throws IOException, InterruptedException {
         MinioAdminClient admin = minio.administrator();
+        String user = name + "-" + run;
         assertThat(admin.sendEncrypted(
                         SdkHttpMethod.PUT,
-                        "add-user?accessKey=user-" + run,
+                        "add-user?accessKey=" + user,
                         "{\"secretKey\":\"user-secret\",\"status\":\"enabled\"}"))
-                .isEqualTo("200");
-        assertThat(admin.send(SdkHttpMethod.PUT, "add-canned-policy?name=policy-" + run, """
-                        {"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":["admin:*"]},
-                        {"Effect":"Allow","Action":["s3:GetObject","s3:ListBucket"],
-                        "Resource":["arn:aws:s3:::%1$s","arn:aws:s3:::%1$s/*"]}]}""".formatted(plain)))
                 .isEqualTo("200");
         assertThat(admin.send(
                         SdkHttpMethod.PUT,
-                        "set-user-or-group-policy?isGroup=false&policyName=policy-" + run + "&userOrGroup=user-" + run,
+                        "set-user-or-group-policy?isGroup=false&policyName=" + policies + "&userOrGroup=" + user,
                         ""))
                 .isEqualTo("200");
     }

@@ -49,6 +49,19 @@ record MinioIdentities(
 
     private static final String FOLDER = "iam-assets/";
 
+    /** Returns whether this is one of MinIO's own policies, unchanged, and Anvil has it too. */
+    boolean isPredefined(String policy) {
+        return MinioPolicy.isPredefined(policy, policies.get(policy));
+    }
+
+    /** Returns whether a policy exists, and concerns more than the administration of MinIO. */
+    boolean hasEffect(String policy) {
+        String document = policies.get(policy);
+        return document == null
+                ? isPredefined(policy)
+                : !MinioPolicy.of(document).isEmpty();
+    }
+
     /** @param export a zip file */
     static MinioIdentities read(byte[] export) throws IOException {
         Map<String, Map<String, JsonObject>> files = new HashMap<>();

@@ -260,8 +260,9 @@ public final class MinioImport implements AutoCloseable {
     private IdentityImport.Result importUsers(MinioIdentities identities, String tenant, AdminServiceClient server) {
         return new IdentityImport(
                         (action, parameters) -> server.importIdentity(tenant, action, parameters),
-                        server.tenant(tenant).accountId())
-                .run(identities, rootUser, Optional.of(rootSecret));
+                        server.tenant(tenant).accountId(),
+                        identities)
+                .run(rootUser, Optional.of(rootSecret));
     }
 
     private List<String> removedIdentities(MinioIdentities identities) throws IOException, InterruptedException {

@@ -27,6 +27,7 @@ final class RemovedIdentityFinder {
     private static final Map<String, String> IMPORTED = Map.of("PathPrefix", IdentityImport.PATH);
 
     private final Lists anvil;
+    private final MinioIdentities minio;
     private final String rootUser;
     private final Map<String, User> users;
     private final Map<String, Group> groups;
@@ -35,6 +36,7 @@ final class RemovedIdentityFinder {
 
     RemovedIdentityFinder(Lists anvil, MinioIdentities minio, String rootUser) {
         this.anvil = anvil;
+        this.minio = minio;
         this.rootUser = rootUser;
         this.users = minio.users().stream().collect(Collectors.toMap(User::name, user -> user));
         this.groups = minio.groups().stream().collect(Collectors.toMap(Group::name, group -> group));
@@ -86,13 +88,13 @@ final class RemovedIdentityFinder {
             throws IOException, InterruptedException {
         for (XmlResponseElement policy :
                 anvil.get("ListAttached" + kind + "Policies", "AttachedPolicies", Map.of(kind + "Name", name))) {
-            if (!inMinio.contains(policy.text("PolicyName"))) {
+            String policyName = policy.text("PolicyName");
+            boolean changedInMinio = policy.text("PolicyArn").startsWith(IdentityImport.PREDEFINED_ARN)
+                    ? !minio.isPredefined(policyName)
+                    : !minio.hasEffect(policyName);
+            if (!inMinio.contains(policyName) || changedInMinio) {
                 found.add("policy %1$s of %2$s %3$s: aws iam detach-%2$s-policy --%2$s-name %3$s --policy-arn %4$s"
-                        .formatted(
-                                policy.text("PolicyName"),
-                                kind.toLowerCase(Locale.ROOT),
-                                name,
-                                policy.text("PolicyArn")));
+                        .formatted(policyName, kind.toLowerCase(Locale.ROOT), name, policy.text("PolicyArn")));
             }
         }
     }

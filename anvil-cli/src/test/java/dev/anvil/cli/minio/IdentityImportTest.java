@@ -16,12 +16,14 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class IdentityImportTest {
     private static final String READ = "{\"Statement\":[{\"Effect\":\"Allow\",\"Action\":[\"s3:GetObject\"]}]}";
 
     private final Map<String, String> files = new TreeMap<>(Map.of(
-            "policies", "{\"photos\":" + READ + ",\"readwrite\":" + READ + "}",
+            "policies", "{\"photos\":" + READ + "}",
             "users", """
                     {"web":{"secretKey":"web-secret","status":"enabled"},
                     "old":{"secretKey":"old-secret","status":"disabled"}}""",
@@ -39,8 +41,8 @@ class IdentityImportTest {
                 zip.write(content.getValue().getBytes(StandardCharsets.UTF_8));
             }
         }
-        return new IdentityImport(this::execute, "1234")
-                .run(MinioIdentities.read(export.toByteArray()), "root", rootSecret);
+        return new IdentityImport(this::execute, "1234", MinioIdentities.read(export.toByteArray()))
+                .run("root", rootSecret);
     }
 
     private void execute(String action, Map<String, String> parameters) {
@@ -64,14 +66,14 @@ class IdentityImportTest {
                 .containsExactly(
                         "CreatePolicy{Path=/minio/, PolicyDocument=" + READ + ", PolicyName=photos}",
                         "CreateUser{Path=/minio/, UserName=old}",
-                        "ImportAccessKey{AccessKeyId=old, SecretAccessKey=old-secret, Status=Inactive, UserName=old}",
                         "CreateUser{Path=/minio/, UserName=web}",
                         "AttachUserPolicy{PolicyArn=arn:aws:iam::1234:policy/minio/photos, UserName=web}",
                         "AttachUserPolicy{PolicyArn=arn:aws:iam::aws:policy/readwrite, UserName=web}",
-                        "ImportAccessKey{AccessKeyId=web, SecretAccessKey=web-secret, Status=Active, UserName=web}",
                         "CreateGroup{GroupName=staff, Path=/minio/}",
                         "AddUserToGroup{GroupName=staff, UserName=web}",
-                        "AttachGroupPolicy{GroupName=staff, PolicyArn=arn:aws:iam::aws:policy/readonly}");
+                        "AttachGroupPolicy{GroupName=staff, PolicyArn=arn:aws:iam::aws:policy/readonly}",
+                        "ImportAccessKey{AccessKeyId=old, SecretAccessKey=old-secret, Status=Inactive, UserName=old}",
+                        "ImportAccessKey{AccessKeyId=web, SecretAccessKey=web-secret, Status=Active, UserName=web}");
     }
 
     @Test
@@ -120,7 +122,7 @@ class IdentityImportTest {
         files.put("svcaccts", serviceAccount("key", "root", "null", "1970-01-01T00:00:00Z"));
         run(Optional.of("root-secret"));
         assertThat(calls)
-                .endsWith(
+                .containsSubsequence(
                         "CreateUser{Path=/minio/, UserName=root}",
                         "AttachUserPolicy{PolicyArn=arn:aws:iam::aws:policy/consoleAdmin, UserName=root}",
                         "ImportAccessKey{AccessKeyId=root, SecretAccessKey=root-secret, Status=Active, UserName=root}",
@@ -197,5 +199,77 @@ class IdentityImportTest {
         files.put("svcaccts", serviceAccount("key", "web", policy, "1970-01-01T00:00:00Z"));
         run(Optional.empty());
         assertThat(calls).last().asString().contains("\"Effect\":\"Deny\",\"Action\":\"*\"");
+    }
+
+    private void definePolicy(String name, String statement) {
+        files.put("policies", ("{'" + name + "':{'Statement':[{" + statement + "}]}}").replace('\'', '"'));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"*, aws:policy/readonly", "photos/*, 1234:policy/minio/readonly"})
+    void predefinedPolicyIsUsedOnlyIfItIsUnchanged(String resource, String arn) throws IOException {
+        definePolicy(
+                "readonly",
+                "'Effect':'Allow','Action':['s3:GetObject','s3:GetBucketLocation']," + "'Resource':['arn:aws:s3:::"
+                        + resource + "']");
+
+        assertThat(run(Optional.empty()).problems()).isEmpty();
+        assertThat(calls).contains("AttachGroupPolicy{GroupName=staff, PolicyArn=arn:aws:iam::" + arn + "}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "user  | refused | 'Effect':'Deny','Action':'s3:*'",
+                "group | refused | 'Effect':'Deny','Action':'s3:*'",
+                "user  | age     | 'Effect':'Deny','Action':'s3:*','Condition':{'Null':{'s3:signatureAge':false}}",
+                "user  | folder  | 'Effect':'Deny','Action':'s3:*','Resource':'arn:aws:s3:::${aws:groups}'",
+                "user  | most    | 'Effect':'Allow','NotAction':'admin:*','Resource':'*'",
+                "group | limited | 'Effect':'Deny','Action':'admin:CreateUser'"
+            })
+    void keysAreInactiveIfAPolicyCannotBeCopiedExactly(String kind, String policy, String statement)
+            throws IOException {
+        definePolicy(policy, statement);
+        files.put(
+                kind + "_mappings",
+                "{\"%s\":{\"policy\":\"consoleAdmin,%s\"}}".formatted(kind.equals("user") ? "web" : "staff", policy));
+        files.put("svcaccts", serviceAccount("key", "web", "null", "1970-01-01T00:00:00Z"));
+
+        assertThat(run(Optional.empty()).problems())
+                .filteredOn(problem -> problem.contains("it is inactive"))
+                .hasSize(2)
+                .allMatch(problem -> problem.endsWith("policy " + policy));
+        assertThat(calls).noneMatch(call -> call.contains("Status=Active"));
+    }
+
+    @Test
+    void keysAreInactiveIfAGroupIsRefused() throws IOException {
+        files.put("groups", "{\"refused\":{\"status\":\"enabled\",\"members\":[\"web\"]}}");
+
+        assertThat(run(Optional.empty()).problems())
+                .contains("access key web: it is inactive, because its user web is not in the group refused");
+        assertThat(calls).noneMatch(call -> call.contains("Status=Active"));
+    }
+
+    @Test
+    void keyWhoseLimitsAreRefusedDoesNotKeepThoseOfAnEarlierImport() throws IOException {
+        files.put(
+                "svcaccts",
+                serviceAccount("key", "web", READ, "1970-01-01T00:00:00Z").replace("tool", "refused"));
+
+        run(Optional.empty());
+
+        assertThat(calls).last().asString().contains("AccessKeyId=key", MinioPolicy.NOTHING, "Status=Inactive");
+    }
+
+    @Test
+    void denialAlsoAppliesToRequestsThatNameAVersion() throws IOException {
+        definePolicy("photos", "'Effect':'Deny','Action':'s3:*Object'");
+
+        run(Optional.empty());
+
+        assertThat(calls.getFirst()).contains("[\"s3:*Object\",\"s3:DeleteObjectVersion\",\"s3:GetObjectVersion\"]");
     }
 }

@@ -9,12 +9,18 @@ import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.policy.Policy;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Creates users, groups, policies and access keys that come from another store. */
 @Component
 final class IdentityImporter {
+    private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Set<String> ACTIONS = Set.of(
             "AddUserToGroup",
             "AttachGroupPolicy",
@@ -63,8 +69,33 @@ final class IdentityImporter {
             case "CreateUser" -> exists(account, Kind.USER, "user", request.getParametersOrThrow("UserName"), request);
             case "CreateGroup" ->
                 exists(account, Kind.GROUP, "group", request.getParametersOrThrow("GroupName"), request);
+            case "CreatePolicy" -> isSamePolicy(account, request);
             default -> true;
         };
+    }
+
+    /** The text is not replaced, because users of another store, or of Anvil itself, may have this policy too. */
+    private boolean isSamePolicy(Tenant account, ImportIdentityRequest request) {
+        String arn = "arn:aws:iam::" + account.getAccountId() + ":policy" + request.getParametersOrDefault("Path", "/")
+                + request.getParametersOrThrow("PolicyName");
+        Optional<String> stored = catalogue.policy(TenantId.parse(account.getTenantId()), arn, "");
+        JsonNode imported = JSON.readTree(request.getParametersOrDefault("PolicyDocument", ""));
+        if (stored.isPresent() && !unordered(JSON.readTree(stored.get())).equals(unordered(imported))) {
+            throw ServiceFailure.invalid(
+                    "it has another text in Anvil: detach and delete " + arn + ", and repeat the import");
+        }
+        return stored.isPresent();
+    }
+
+    /** MinIO exports the actions and resources of a statement in a random order. */
+    private static Object unordered(JsonNode node) {
+        if (node.isObject()) {
+            return node.properties().stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, entry -> unordered(entry.getValue())));
+        }
+        return node.isArray()
+                ? node.values().stream().map(IdentityImporter::unordered).collect(Collectors.toSet())
+                : node;
     }
 
     private boolean exists(Tenant account, Kind kind, String type, String name, ImportIdentityRequest request) {

@@ -128,7 +128,11 @@ final class PolicyOperations {
     private static Map<String, XmlElement> all(MinioAdminCallContext call) {
         Map<String, XmlElement> policies = new LinkedHashMap<>();
         call.list("ListPolicies", "Policies", Map.of())
-                .forEach(policy -> policies.put(text(policy, "PolicyName"), policy));
+                .forEach(policy -> policies.merge(
+                        text(policy, "PolicyName"),
+                        policy,
+                        // An import copies a predefined policy that was changed in MinIO, under the same name.
+                        (first, second) -> text(first, "Arn").startsWith(PREDEFINED) ? second : first));
         return policies;
     }
 
