@@ -43,6 +43,13 @@ class VersionedMigrationsTest {
                     "regional/V6__restored_versions.sql",
                     "09b49483b1f22f1a038ed2235901088a4b276b39ba2a327b2d97b02877b02c50"),
             entry("regional/V7__history.sql", "b9d9e5ebd57a4734ff7d67dce58cf022502bb42d1da0c0c4260d3bf2de089213"),
+            entry("regional/V15__moved_shards.sql", "1f6c9935f1df28f799a68e8ae97d2f1c5cf24879570c9c27eb5b5d6dc34ec61b"),
+            entry(
+                    "regional/V16__restrictions_of_changes.sql",
+                    "81e5b6f20af3462f46046a33b3da5c153ac79b1a9de5f1233ebc677396eee4f9"),
+            entry(
+                    "regional/V17__clock_readings.sql",
+                    "67c214f63c307170bf4be96144fc1c99f87e64a65f4350e4adac0a923e0ff1bb"),
             entry(
                     "regional/V18__digests_of_blobs.sql",
                     "74642e4095a0579930a7183bcdbee9fbf99c8c94702d17dc1d4ea07102b0ee28"),
