@@ -7,6 +7,7 @@ import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.ReadableFile;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
+import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -142,8 +143,24 @@ final class FakeDisk implements DriveDirectory {
     /** Returns the content of all files with one character for each byte, to search in. */
     String allContent() {
         return names().stream()
-                .map(name -> new String(content(name), StandardCharsets.ISO_8859_1))
+                .map(name -> new String(withoutPadding(content(name)), StandardCharsets.ISO_8859_1))
                 .collect(Collectors.joining());
+    }
+
+    /**
+     * This disk may keep a record and lose the write of its padding, which then has earlier content. On a real disk,
+     * the padding is in the same sector as the last byte of the payload.
+     */
+    private static byte[] withoutPadding(byte[] file) {
+        ByteBuffer bytes = ByteBuffer.wrap(file);
+        long salt = RecordHeader.saltAt(0, bytes).orElse(0);
+        for (int at = 0; at < file.length; at += RecordHeader.SIZE) {
+            RecordHeader header = RecordHeader.decode(bytes.position(at), salt, at);
+            if (header != null && at + header.recordSize() <= file.length) {
+                Arrays.fill(file, at + RecordHeader.SIZE + header.length(), at + header.recordSize(), (byte) 0);
+            }
+        }
+        return file;
     }
 
     long writtenBytes() {
