@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Something took longer than its limit. Only this and timeouts give a {@link TimingSensitive} test a second attempt. */
+/** Something took longer than its limit. Like a timeout, it lets a {@link TimingSensitive} test run again. */
 public final class TooSlow extends AssertionError {
     /** The part of a test that has a time limit. */
     public interface Steps {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.gson.JsonParser;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.FileChooser;
@@ -445,8 +447,13 @@ class ConsoleIT {
         createBucket("large");
         Path file = randomFile("film.bin", UPLOAD_BYTES);
         int awaited = Math.max(3, parts / 2);
-        String missing = "**/uploads/*/" + (parts - 1) + "?*";
-        page.route(missing, Route::abort);
+        // With a route, Playwright would copy the bodies of all requests into this process.
+        CDPSession blocking = context.newCDPSession(page);
+        blocking.send("Network.enable");
+        blocking.send(
+                "Network.setBlockedURLs",
+                JsonParser.parseString("{urls: ['*/uploads/*/" + (parts - 1) + "?*']}")
+                        .getAsJsonObject());
         page.locator("summary", new Page.LocatorOptions().setHasText("Upload")).click();
         page.waitForResponse(
                 response -> response.url().contains("/" + awaited + "?") && response.ok(),
@@ -454,7 +461,7 @@ class ConsoleIT {
                 () -> page.waitForFileChooser(() -> click("Files")).setFiles(file));
         page.onDialog(Dialog::accept);
         page.reload();
-        page.unroute(missing);
+        blocking.detach();
         assertThat(page.getByText("Interrupted")).isVisible();
         Set<String> sent = new HashSet<>();
         page.onRequest(request -> {
