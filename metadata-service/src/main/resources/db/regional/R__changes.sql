@@ -91,8 +91,9 @@ begin
             select * from object_history
             where bucket_id = p_bucket.bucket_id and key = p_key and until > p_after
                 and (not (version).delete_marker or is_purge_marker(version))
-                -- A row that only a snapshot holds may have been replaced by one that has expired.
-                and (held_at = '-infinity' or until >= p_bucket.history_from)
+                -- A row that a snapshot has kept for longer may have been replaced by one that has expired. After a
+                -- wrong clock, new rows are older than the beginning of the history too.
+                and (until >= p_bucket.history_from or held_at = '-infinity' and is_in_future(p_bucket.history_from))
             order by until desc limit case when p_bucket.versioning = 0 then 1 else most_versions end) as recent
         -- Ordinals begin again when a key has no version left.
         order by (version).modified desc, (version).ordinal desc, until desc limit 1;
