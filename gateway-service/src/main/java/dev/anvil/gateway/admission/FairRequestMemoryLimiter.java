@@ -6,11 +6,11 @@ import dev.anvil.s3.error.S3ErrorException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -18,14 +18,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the memory of all S3 and gRPC requests that transfer data: a request acquires places for the memory that it
+ * Limits the memory of all S3 and gRPC requests and their responses: a request acquires places for the memory that it
  * may use. If none is free, it waits briefly and is then refused as retryable.
  *
  * <p>A released place goes to the waiting app that has the fewest places (<a
  * href="https://en.wikipedia.org/wiki/Max-min_fairness">max-min fairness</a>), among equals to the one
  * that has waited for longest. An app can use nearly all places while no other app waits; the last ones are reserved
  * for apps with few places, which would otherwise wait until a large upload ends. Anonymous requests count as one app,
- * which can use at most half of the places.
+ * which can use at most half of the places. Unverified requests, whose body has yet to show their right, count as
+ * another one, so that they never take the places of visitors of a public bucket.
  *
  * <p>While a request waits, slow transfers are ended for it, so that clients that send a byte now and then cannot block
  * others. {@link SlowTransferAbortThreshold} defines which ones.
@@ -36,6 +37,9 @@ public final class FairRequestMemoryLimiter {
 
     /** The additional places for a query of S3 Select, whose memory depends on the content of the object. */
     public static final int QUERY = 16;
+
+    /** The size of a response that one place covers. The other half of the place is for the data behind it. */
+    public static final int RESPONSE_BYTES_PER_PLACE = 1536 << 10;
 
     /** How many times a waiting request checks for a slow transfer to end. */
     private static final int EVICTION_CHECKS = 20;
@@ -55,6 +59,7 @@ public final class FairRequestMemoryLimiter {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Client anonymous;
+    private final Client unverified;
     /** Apps with places or waiting requests. */
     private final Map<AppId, Client> apps = new HashMap<>();
 
@@ -72,31 +77,39 @@ public final class FairRequestMemoryLimiter {
         this.free = places;
         this.timeout = timeout;
         this.minRate = minRate;
-        this.anonymous = new Client(null, Math.max(1, places / 2));
+        this.anonymous = new Client(null);
+        this.unverified = new Client(null);
     }
 
-    /** An app, or all anonymous clients together. */
+    /** An app, or all anonymous or all unverified requests together. */
     private static final class Client {
         private final @Nullable AppId app;
-        private final int limit;
         private final Set<Place> places = new HashSet<>();
-        private final Queue<Waiter> waiters = new ArrayDeque<>();
+        private final Deque<Waiter> waiters = new ArrayDeque<>();
         private int held;
 
-        Client(@Nullable AppId app, int limit) {
+        Client(@Nullable AppId app) {
             this.app = app;
-            this.limit = limit;
         }
+    }
+
+    /** What a request keeps in memory while it waits, which limits how many of a client may wait. */
+    private enum Kept {
+        NOTHING,
+        REQUEST_DATA,
+        PART_OF_RESPONSE
     }
 
     private static final class Waiter {
         private final Place place;
+        private final Kept kept;
         private final Condition changed;
         private final long arrival;
         private boolean admitted;
 
-        Waiter(Place place, Condition changed, long arrival) {
+        Waiter(Place place, Kept kept, Condition changed, long arrival) {
             this.place = place;
+            this.kept = kept;
             this.changed = changed;
             this.arrival = arrival;
         }
@@ -105,13 +118,33 @@ public final class FairRequestMemoryLimiter {
     /** The places of a request, which {@link #close} releases. */
     public final class Place implements AutoCloseable {
         private final Client client;
-        private final int count;
         private final SlowTransferDetector transfer;
+        private int count;
 
         private Place(Client client, int count, SlowTransferDetector transfer) {
             this.client = client;
             this.count = count;
             this.transfer = transfer;
+        }
+
+        /**
+         * Takes further places if a response of this size needs them, and throws {@code SlowDown} if there are none.
+         * Only the thread of the request calls it.
+         */
+        public void reserveForResponse(long bytes) {
+            while (bytes > (long) count * RESPONSE_BYTES_PER_PLACE) {
+                lock.lock();
+                try {
+                    if (!client.places.contains(this)) {
+                        throw new IllegalStateException("a response is created after the end of its request");
+                    }
+                    // This place takes over the new one.
+                    client.places.remove(take(client, transfer, 1, Kept.PART_OF_RESPONSE));
+                    count++;
+                } finally {
+                    lock.unlock();
+                }
+            }
         }
 
         @Override
@@ -137,16 +170,25 @@ public final class FairRequestMemoryLimiter {
     }
 
     public Place enter(AppId app, SlowTransferDetector transfer) {
-        return enter(app, transfer, 1);
+        return enter(app, transfer, 1, Kept.NOTHING);
     }
 
     public Place enter(AppId app, SlowTransferDetector transfer, int count) {
+        return enter(app, transfer, count, count > 1 ? Kept.REQUEST_DATA : Kept.NOTHING);
+    }
+
+    private Place enter(AppId app, SlowTransferDetector transfer, int count, Kept kept) {
         lock.lock();
         try {
-            return take(apps.computeIfAbsent(app, id -> new Client(id, capacity)), transfer, Math.min(count, capacity));
+            return take(apps.computeIfAbsent(app, Client::new), transfer, Math.min(count, capacity), kept);
         } finally {
             lock.unlock();
         }
+    }
+
+    /** For a request whose body or message is in memory already. */
+    public Place enterWithData(AppId app, SlowTransferDetector transfer) {
+        return enter(app, transfer, 1, Kept.REQUEST_DATA);
     }
 
     /**
@@ -158,13 +200,14 @@ public final class FairRequestMemoryLimiter {
         lock.lock();
         try {
             long left = timeout.toNanos();
-            while (!queued.isEmpty() || free < needed + reserved) {
+            // Requests that wait although so many places are free have reached a limit of their own.
+            while (free < needed + reserved) {
                 if (left <= 0) {
                     throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
                 }
                 left = released.awaitNanos(left);
             }
-            Place place = new Place(apps.computeIfAbsent(app, id -> new Client(id, capacity)), needed, transfer);
+            Place place = new Place(apps.computeIfAbsent(app, Client::new), needed, transfer);
             admit(place);
             return place;
         } catch (InterruptedException _) {
@@ -175,31 +218,44 @@ public final class FairRequestMemoryLimiter {
         }
     }
 
-    /** For unsigned requests. */
+    /** For unsigned requests that are authorized without waiting for their client. */
     public Place enterAnonymously(SlowTransferDetector transfer) {
+        return enterWithoutApp(anonymous, transfer);
+    }
+
+    /** For requests whose body must be read, or whose identity provider must answer, before they have any right. */
+    public Place enterUnverified(SlowTransferDetector transfer) {
+        return enterWithoutApp(unverified, transfer);
+    }
+
+    private Place enterWithoutApp(Client client, SlowTransferDetector transfer) {
         lock.lock();
         try {
-            return take(anonymous, transfer, 1);
+            return take(client, transfer, 1, Kept.REQUEST_DATA);
         } finally {
             lock.unlock();
         }
     }
 
-    private Place take(Client client, SlowTransferDetector transfer, int count) {
+    private Place take(Client client, SlowTransferDetector transfer, int count, Kept kept) {
         Place place = new Place(client, count, transfer);
-        if (queued.isEmpty() && mayEnter(client)) {
+        // No waiting request may enter, because each is admitted as soon as it may.
+        if (mayEnter(client)) {
             admit(place);
             return place;
         }
-        if (keepsDataWhileWaiting(place) && waitersWithData(client) >= capacity) {
+        if (!mayWait(client, kept)) {
             throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
         }
-        Waiter waiter = new Waiter(place, lock.newCondition(), ++arrivals);
-        client.waiters.add(waiter);
+        Waiter waiter = new Waiter(place, kept, lock.newCondition(), ++arrivals);
+        if (kept == Kept.PART_OF_RESPONSE) {
+            client.waiters.addFirst(waiter);
+        } else {
+            client.waiters.addLast(waiter);
+        }
         queued.add(client);
         waiting++;
         try {
-            admitWaiting();
             await(waiter);
             return place;
         } catch (InterruptedException _) {
@@ -213,15 +269,17 @@ public final class FairRequestMemoryLimiter {
         }
     }
 
-    /** These requests use memory while they wait, for the data that they have already sent. */
-    private boolean keepsDataWhileWaiting(Place place) {
-        return place.client == anonymous || place.count > 1;
+    private boolean mayWait(Client client, Kept kept) {
+        return switch (kept) {
+            case NOTHING -> true;
+            case REQUEST_DATA -> countWaiters(client, kept) < capacity;
+            // These requests hold places. If all of them could wait, they would wait for each other.
+            case PART_OF_RESPONSE -> countWaiters(client, kept) < share(16);
+        };
     }
 
-    private long waitersWithData(Client client) {
-        return client.waiters.stream()
-                .filter(waiter -> keepsDataWhileWaiting(waiter.place))
-                .count();
+    private static long countWaiters(Client client, Kept kept) {
+        return client.waiters.stream().filter(waiter -> waiter.kept == kept).count();
     }
 
     private void await(Waiter waiter) throws InterruptedException {
@@ -252,7 +310,19 @@ public final class FairRequestMemoryLimiter {
      */
     private boolean mayEnter(Client client) {
         int unavailable = client.held < capacity / 4 ? 0 : reserved;
-        return free > unavailable && client.held < client.limit;
+        return free > unavailable && client.held < limitOf(client);
+    }
+
+    /** Unverified requests get what anonymous ones leave of their half, but enough to sign in at any time. */
+    private int limitOf(Client client) {
+        if (client == unverified) {
+            return Math.clamp(share(2) - (long) anonymous.held, share(16), share(4));
+        }
+        return client == anonymous ? share(2) : capacity;
+    }
+
+    private int share(int divisor) {
+        return Math.max(1, capacity / divisor);
     }
 
     private void admit(Place place) {
@@ -297,8 +367,16 @@ public final class FairRequestMemoryLimiter {
 
     /** Ends the slowest transfer if it is slow enough. Returns whether there was one. */
     private boolean evictSlowest(Client waitingClient) {
-        Optional<SlowTransferDetector> slowest = slowest(anonymous, SlowTransferAbortThreshold.ANONYMOUS);
-        if (slowest.isEmpty() && waitingClient != anonymous) {
+        // At its own limit, a client gains nothing from the places of others.
+        boolean atOwnLimit = waitingClient.held >= limitOf(waitingClient);
+        Optional<SlowTransferDetector> slowest = Optional.empty();
+        if (!atOwnLimit || waitingClient == unverified) {
+            slowest = slowest(unverified, SlowTransferAbortThreshold.UNVERIFIED);
+        }
+        if (slowest.isEmpty() && (!atOwnLimit || waitingClient == anonymous)) {
+            slowest = slowest(anonymous, SlowTransferAbortThreshold.ANONYMOUS);
+        }
+        if (slowest.isEmpty() && waitingClient.app != null) {
             slowest = apps.values().stream()
                     .flatMap(client -> slowest(client, thresholdFor(client, waitingClient)).stream())
                     .min(SlowTransferDetector.SLOWEST_FIRST);

@@ -4,6 +4,8 @@ import java.time.Duration;
 
 /** The rates below which a transfer may be ended if no place is free for another request. */
 enum SlowTransferAbortThreshold {
+    /** The part of a body that shows its right is small. */
+    UNVERIFIED(new MinRate(32 << 10, Duration.ofSeconds(1))),
     ANONYMOUS(new MinRate(32 << 10, Duration.ofSeconds(2))),
     /** Far below what a slow mobile connection has. */
     SIGNED(new MinRate(16 << 10, Duration.ofSeconds(5))),

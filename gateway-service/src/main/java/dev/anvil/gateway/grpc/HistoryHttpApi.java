@@ -18,6 +18,11 @@ import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -64,14 +69,18 @@ final class HistoryHttpApi implements S3OperationProvider {
         }
         Message request = parse(method, context.body().readFully(MAX_REQUEST_BYTES), bucket);
         try {
-            return S3Response.ok()
-                    .header("Content-Type", "application/json")
-                    .text(PRINTER.print(method.call(callerOf(context), request)) + "\n");
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("the response of " + name + " cannot be written as JSON", e);
+            Message response = method.call(callerOf(context), request);
+            return S3Response.ok().header("Content-Type", "application/json").document(out -> print(response, out));
         } catch (ServiceFailure e) {
             throw translate(e);
         }
+    }
+
+    private static void print(Message response, OutputStream out) throws IOException {
+        Writer json = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+        PRINTER.appendTo(response, json);
+        json.write('\n');
+        json.flush();
     }
 
     private static Message parse(

@@ -31,7 +31,6 @@ import dev.anvil.catalogue.listing.ObjectPage;
 import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
-import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.header.PageTokenCodec;
@@ -127,14 +126,7 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
 
     @Override
     public void copyObject(CopyObjectRequest request, StreamObserver<PutObjectResponse> observer) {
-        GrpcResponses.respond(observer, () -> {
-            // The data must be copied if source and target are encrypted differently.
-            ApiCaller caller = ApiCaller.current();
-            try (FairRequestMemoryLimiter.Place _ =
-                    admission.enter(caller.app().id(), admission.transfer(SlowTransferDetector.Connection.NONE))) {
-                return copier.copy(caller, request);
-            }
-        });
+        GrpcResponses.respond(observer, () -> copier.copy(ApiCaller.current(), request));
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.net.SocketTimeoutException;
 import java.util.EnumSet;
 import java.util.Set;
 import org.apache.catalina.connector.ClientAbortException;
+import org.apache.coyote.BadRequestException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +52,11 @@ final class ExceptionToS3ErrorConverter {
             case S3ErrorException error -> error;
             case ServiceFailure serviceFailure -> ServiceFailureToS3ErrorConverter.translate(serviceFailure);
             case ClientAbortException e -> clientDisconnected(e);
+            case BadRequestException e ->
+                new S3ErrorException(
+                        S3ErrorCode.BAD_REQUEST,
+                        "The chunks or the trailing headers of the request are malformed or too long.",
+                        e);
             case EOFException e -> clientDisconnected(e);
             case SocketTimeoutException e -> clientDisconnected(e);
             default -> new S3ErrorException(S3ErrorCode.INTERNAL_ERROR, S3ErrorCode.INTERNAL_ERROR.message(), failure);

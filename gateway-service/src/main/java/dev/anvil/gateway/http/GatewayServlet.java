@@ -90,7 +90,7 @@ final class GatewayServlet extends HttpServlet {
 
     private void handle(HttpServletRequest request, HttpServletResponse response, HttpRequestState state)
             throws IOException {
-        ResponseWriter writer = new ResponseWriter(request, response, state.transfer());
+        ResponseWriter writer = new ResponseWriter(request, response, state);
         try {
             IncomingRequest incoming =
                     IncomingRequest.of(request, clients.schemeOf(request), state.client(), s3Processor.region());
@@ -117,7 +117,7 @@ final class GatewayServlet extends HttpServlet {
         } catch (IOException | RuntimeException e) {
             S3ErrorException error = ExceptionToS3ErrorConverter.toS3(e, state.id(), stopping.getAsBoolean());
             state.setError(error.code().code(), error);
-            if (state.transfer().isEvicted()) {
+            if (state.transfer().isEvicted() || error.code() == S3ErrorCode.BAD_REQUEST) {
                 TomcatInternalsValve.allowResponseAfterFailedRead(request);
             }
             if (response.isCommitted()) {

@@ -75,14 +75,35 @@ final class HttpRequestState implements AutoCloseable {
 
     /** Waits for admission, after releasing an earlier one. {@link #close} releases it. */
     void awaitAdmission(FairRequestMemoryLimiter admission, Caller requester) {
+        boolean hasData = place != null;
+        leave();
+        place = switch (requester) {
+            case Caller.Anonymous _ -> admission.enterAnonymously(transfer);
+            case Caller.App app ->
+                hasData ? admission.enterWithData(app.id(), transfer) : admission.enter(app.id(), transfer);
+        };
+    }
+
+    /** Waits for admission as a request that has not shown any right yet. */
+    void awaitAdmissionAsUnverified(FairRequestMemoryLimiter admission) {
+        leave();
+        place = admission.enterUnverified(transfer);
+    }
+
+    private void leave() {
         if (place != null) {
             place.close();
             place = null;
         }
-        place = switch (requester) {
-            case Caller.Anonymous _ -> admission.enterAnonymously(transfer);
-            case Caller.App app -> admission.enter(app.id(), transfer);
-        };
+    }
+
+    /** Requests without a place get only errors and the results of health checks. */
+    void reserveForResponse(long bytes) {
+        if (place != null) {
+            place.reserveForResponse(bytes);
+        } else if (bytes > TomcatCustomizer.BUFFER_BYTES) {
+            throw new IllegalStateException("a request without a place has a response of " + bytes + " bytes");
+        }
     }
 
     void setBody(HttpRequestBody body) {
@@ -228,8 +249,6 @@ final class HttpRequestState implements AutoCloseable {
         if (body != null) {
             body.close();
         }
-        if (place != null) {
-            place.close();
-        }
+        leave();
     }
 }

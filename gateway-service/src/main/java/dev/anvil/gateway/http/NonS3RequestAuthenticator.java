@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Reads the requests of APIs other than S3, and authenticates their callers. The signature covers the hash of the body,
- * so the body is read before the caller is known. Until then the request counts as anonymous.
+ * so the body is read before the caller is known. Until then the request counts as unverified.
  */
 @Component
 final class NonS3RequestAuthenticator {
@@ -48,12 +48,11 @@ final class NonS3RequestAuthenticator {
     }
 
     SignedBody read(IncomingRequest incoming, HttpRequestState state, HttpRequestBody.Source source) {
-        Caller anonymous = new Caller.Anonymous();
-        state.awaitAdmission(admission, anonymous);
+        state.awaitAdmissionAsUnverified(admission);
         HttpRequestBody body =
                 new HttpRequestBody(source, incoming.headers(), new PayloadSigningMode.Unsigned(), blocks);
         state.setBody(body);
-        state.setCaller(anonymous);
+        state.setCaller(new Caller.Anonymous());
         byte[] content = body.readFully(MAX_BYTES);
         if (!incoming.isSigned()) {
             return new SignedBody(content, null);

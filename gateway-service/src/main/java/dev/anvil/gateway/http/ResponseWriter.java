@@ -8,13 +8,16 @@ import dev.anvil.s3.xml.XmlWriter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes responses. After the first byte, a failure can only be reported by closing the connection. */
+/**
+ * Writes responses. Every body except the content of objects passes through a {@link ResponseBuffer}. After the first
+ * byte, a failure can only be reported by closing the connection.
+ */
 final class ResponseWriter {
     /** Leaves room for the status line and the headers that all responses have. */
     private static final int MAX_HEADER_BYTES = TomcatCustomizer.MAX_RESPONSE_HEADER_BYTES - 1024;
@@ -23,11 +26,13 @@ final class ResponseWriter {
     private final HttpServletResponse response;
     private final boolean headRequest;
     private final SlowTransferDetector transfer;
+    private final HttpRequestState state;
 
-    ResponseWriter(HttpServletRequest request, HttpServletResponse response, SlowTransferDetector transfer) {
+    ResponseWriter(HttpServletRequest request, HttpServletResponse response, HttpRequestState state) {
         this.request = request;
         this.response = response;
-        this.transfer = transfer;
+        this.transfer = state.transfer();
+        this.state = state;
         this.headRequest = request.getMethod().equals("HEAD");
     }
 
@@ -51,8 +56,10 @@ final class ResponseWriter {
         }
         switch (s3Response.body()) {
             case S3Response.Body.None _ -> {}
-            case S3Response.Body.Text text -> writeText(text.text(), text.trailer());
-            case S3Response.Body.Xml xml -> writeXml(xml, s3Response.status());
+            case S3Response.Body.Text text ->
+                writeDocument(out -> out.write(text.text().getBytes(StandardCharsets.UTF_8)), text.trailer());
+            case S3Response.Body.Document document -> writeDocument(document.writer(), null);
+            case S3Response.Body.Xml xml -> writeXml(xml);
             case S3Response.Body.Stream stream -> {
                 response.setContentLengthLong(stream.length());
                 if (!headRequest) {
@@ -85,35 +92,44 @@ final class ResponseWriter {
         }
     }
 
-    private void writeText(String text, S3Response.@Nullable Header trailer) throws IOException {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    private void writeDocument(S3Response.Writer writer, S3Response.@Nullable Header trailer) throws IOException {
+        ResponseBuffer document = new ResponseBuffer(state::reserveForResponse);
+        writer.writeTo(document);
         if (trailer != null && !headRequest && request.getProtocol().equals("HTTP/1.1")) {
             response.setTrailerFields(() -> Map.of(trailer.name(), trailer.value()));
         } else {
-            response.setContentLength(bytes.length);
+            response.setContentLengthLong(document.size());
         }
         if (!headRequest) {
-            // Tomcat sends the text at once, while the request has its place. Waiting requests can end this wait.
-            transfer.responseStarted();
-            transfer.startWait();
-            try {
-                response.getOutputStream().write(bytes);
-            } finally {
-                transfer.endWait(bytes.length);
-            }
+            send(document);
         }
     }
 
-    private void writeXml(S3Response.Body.Xml body, int status) throws IOException {
+    private void writeXml(S3Response.Body.Xml body) throws IOException {
         response.setHeader("Content-Type", "application/xml");
         if (!headRequest) {
-            // Listings may be large. Errors are small, and may be sent to a client that was too slow.
-            OutputStream out = status < HttpServletResponse.SC_BAD_REQUEST
-                    ? new ResponseBodyOutputStream(request, response, transfer)
-                    : response.getOutputStream();
-            XmlWriter xml = new XmlWriter(out);
+            ResponseBuffer document = new ResponseBuffer(state::reserveForResponse);
+            XmlWriter xml = new XmlWriter(document);
             body.document().accept(xml);
             xml.finish();
+            send(document);
+        }
+    }
+
+    /** The request has its places meanwhile, and waiting requests can end the transfer. */
+    private void send(ResponseBuffer document) throws IOException {
+        transfer.responseStarted();
+        for (byte[] chunk : document.chunks()) {
+            transfer.startWait();
+            try {
+                response.getOutputStream().write(chunk);
+            } finally {
+                transfer.endWait(chunk.length);
+            }
+            // Errors are small, and may be sent to a client that was too slow.
+            if (response.getStatus() < HttpServletResponse.SC_BAD_REQUEST && transfer.isTooSlow()) {
+                throw new SocketTimeoutException("the client reads the response too slowly");
+            }
         }
     }
 }

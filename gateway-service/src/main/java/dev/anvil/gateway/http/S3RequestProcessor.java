@@ -10,6 +10,7 @@ import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.region.ForwardedClientOrigin;
 import dev.anvil.gateway.region.ForwardedRequestSigner;
 import dev.anvil.gateway.s3.Dispatcher;
+import dev.anvil.gateway.s3.OperationPermission;
 import dev.anvil.gateway.s3.OperationRouter;
 import dev.anvil.gateway.s3.PointInTimeBucket;
 import dev.anvil.gateway.s3.RequestTarget;
@@ -116,8 +117,6 @@ final class S3RequestProcessor {
         if (caller instanceof Caller.App app && !rateLimiter.admits(app.id())) {
             throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
         }
-        // After the signature is verified, because unsigned requests can use only a part of the places.
-        state.awaitAdmission(admission, caller);
         RequestHeaders headers = authenticated.headers();
         RepeatedHeaderCheck.require(headers);
         HttpRequestBody body = new HttpRequestBody(source, headers, authenticated.payloadVerification(), blocks);
@@ -132,6 +131,11 @@ final class S3RequestProcessor {
                     "Signature version 2 does not cover the prefix of a listing, so this URL would allow listing the whole bucket."
                             + " Please presign it with AWS4-HMAC-SHA256.");
         }
+        if (caller instanceof Caller.Anonymous && mayReadBodyBeforeAuthorization(operation)) {
+            state.awaitAdmissionAsUnverified(admission);
+        } else {
+            state.awaitAdmission(admission, caller);
+        }
         S3RequestContext context = new S3RequestContext(
                 state.id(),
                 clock.instant(),
@@ -140,8 +144,17 @@ final class S3RequestProcessor {
                 headers,
                 incoming.parameters(),
                 caller,
-                body);
+                body,
+                signer -> state.awaitAdmission(admission, signer));
         return dispatcher.dispatch(context, target, state::setRequest);
+    }
+
+    /** A form contains its signature, and new tags of an object can decide whether they may be set. */
+    private static boolean mayReadBodyBeforeAuthorization(S3Operation operation) {
+        OperationPermission permission = operation.permission();
+        return permission.scope() == OperationPermission.Scope.IN_FORM
+                || (permission.dependsOnObject()
+                        && (operation.method() == Method.PUT || operation.method() == Method.POST));
     }
 
     /**

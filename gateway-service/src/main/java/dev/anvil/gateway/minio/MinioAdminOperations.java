@@ -113,7 +113,7 @@ final class MinioAdminOperations implements MinioAdminApi {
     }
 
     private static S3Response json(byte[] body) {
-        return S3Response.ok().header("Content-Type", "application/json").stream(body.length, out -> out.write(body));
+        return S3Response.ok().header("Content-Type", "application/json").document(out -> out.write(body));
     }
 
     private static Operation change(Consumer<MinioAdminCallContext> operation) {

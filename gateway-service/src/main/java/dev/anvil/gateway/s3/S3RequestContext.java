@@ -9,9 +9,14 @@ import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The properties that all requests have. */
+/**
+ * The properties that all requests have.
+ *
+ * @param admitAs waits for a place of the caller that the body of the request has proven
+ */
 public record S3RequestContext(
         String requestId,
         Instant received,
@@ -20,9 +25,24 @@ public record S3RequestContext(
         RequestHeaders headers,
         QueryParameters parameters,
         Caller caller,
-        RequestBody body) {
+        RequestBody body,
+        Consumer<Caller> admitAs) {
+    /** For requests whose caller is known from the start. */
+    public S3RequestContext(
+            String requestId,
+            Instant received,
+            S3Operation operation,
+            RequestOrigin origin,
+            RequestHeaders headers,
+            QueryParameters parameters,
+            Caller caller,
+            RequestBody body) {
+        this(requestId, received, operation, origin, headers, parameters, caller, body, _ -> {});
+    }
+
     public S3RequestContext withHeaders(RequestHeaders replacement) {
-        return new S3RequestContext(requestId, received, operation, origin, replacement, parameters, caller, body);
+        return new S3RequestContext(
+                requestId, received, operation, origin, replacement, parameters, caller, body, admitAs);
     }
 
     public Optional<String> header(String name) {

@@ -33,15 +33,19 @@ public record S3Response(int status, List<Header> headers, Body body) {
         /** @param trailer a field that follows the body, which is then sent in chunks */
         record Text(String text, @Nullable Header trailer) implements Body {}
 
+        /** A document in another format, such as JSON. */
+        record Document(Writer writer) implements Body {}
+
         /**
-         * A streamed body. A failure after the first byte closes the connection.
+         * The content of an object, which is read while it is sent. A failure after the first byte closes the
+         * connection.
          *
          * @param length in bytes, or {@link #UNKNOWN_LENGTH}
          */
         record Stream(long length, Writer writer) implements Body {}
     }
 
-    /** Writes a body. Called at most once, and not for HEAD requests. */
+    /** Writes a body. Called at most once; that of a stream is not called for HEAD requests. */
     @FunctionalInterface
     public interface Writer {
         void writeTo(OutputStream out) throws IOException;
@@ -116,6 +120,10 @@ public record S3Response(int status, List<Header> headers, Body body) {
 
     public S3Response text(String text, Header trailer) {
         return new S3Response(status, headers, new Body.Text(text, trailer));
+    }
+
+    public S3Response document(Writer writer) {
+        return new S3Response(status, headers, new Body.Document(writer));
     }
 
     public S3Response stream(long length, Writer writer) {

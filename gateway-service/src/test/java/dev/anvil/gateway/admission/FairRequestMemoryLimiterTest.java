@@ -1,7 +1,9 @@
 package dev.anvil.gateway.admission;
 
+import static dev.anvil.gateway.admission.FairRequestMemoryLimiter.RESPONSE_BYTES_PER_PLACE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.model.AppId;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -127,6 +129,80 @@ class FairRequestMemoryLimiterTest {
         assertThat(query.join(LONG)).isTrue();
         assertThat(admission.placesInUse()).isEqualTo(7);
         request.close();
+    }
+
+    @Test
+    void aQueryDoesNotWaitBehindRequestsThatHaveReachedTheirOwnLimit() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(16, LONG, MinRate.NONE);
+        for (int i = 0; i < 8; i++) {
+            admission.enterAnonymously(transfer());
+        }
+        Thread stranger = Thread.ofVirtual().start(() -> admission.enterAnonymously(transfer()));
+        await().until(() -> admission.waiting() == 1);
+
+        admission.enterWhenFree(APP, transfer(), 4);
+
+        assertThat(admission.waiting()).isEqualTo(1);
+        stranger.interrupt();
+    }
+
+    @Test
+    void unverifiedRequestsTakeNoPlaceOfAnonymousOnes() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(16, SHORT, MinRate.NONE);
+        for (int i = 0; i < 4; i++) {
+            admission.enterUnverified(transfer());
+        }
+        assertSlowDown(() -> admission.enterUnverified(transfer()));
+        for (int i = 0; i < 8; i++) {
+            admission.enterAnonymously(transfer());
+        }
+        assertThat(admission.placesInUse()).isEqualTo(12);
+    }
+
+    @Test
+    void unverifiedRequestsAtTheirLimitEndOnlyEachOther() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(16, SHORT, MinRate.NONE);
+        List<Upload> visitors = Stream.generate(() -> new Upload(admission::enterAnonymously).receives(1, 10))
+                .limit(8)
+                .toList();
+        Upload form = new Upload(admission::enterUnverified).receives(1, 2);
+
+        admission.enterUnverified(transfer());
+        assertSlowDown(() -> admission.enterUnverified(transfer()));
+
+        assertThat(form.transfer.isEvicted()).isTrue();
+        assertThat(visitors).noneMatch(visitor -> visitor.transfer.isEvicted());
+    }
+
+    @Test
+    void aLargeResponseTakesFurtherPlacesUntilItsRequestEnds() {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(8, SHORT, MinRate.NONE);
+        try (FairRequestMemoryLimiter.Place place = enter(admission, APP, 1)) {
+            place.reserveForResponse(RESPONSE_BYTES_PER_PLACE);
+            assertThat(admission.placesInUse()).isEqualTo(1);
+            place.reserveForResponse(2L * RESPONSE_BYTES_PER_PLACE + 1);
+            assertThat(admission.placesInUse()).isEqualTo(3);
+            assertSlowDown(() -> place.reserveForResponse(8L * RESPONSE_BYTES_PER_PLACE));
+        }
+        assertThat(admission.placesInUse()).isZero();
+    }
+
+    @Test
+    void largeResponsesWaitNeitherForEachOtherNorBehindNewRequests() throws InterruptedException {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(2, LONG, MinRate.NONE);
+        FairRequestMemoryLimiter.Place first = enter(admission, APP, 1);
+        FairRequestMemoryLimiter.Place second = enter(admission, APP, 1);
+        Thread newRequest = waiting(admission, APP, () -> {});
+        Thread growing = Thread.ofVirtual().start(() -> first.reserveForResponse(RESPONSE_BYTES_PER_PLACE + 1));
+        await().until(() -> admission.waiting() == 2);
+
+        assertSlowDown(() -> second.reserveForResponse(RESPONSE_BYTES_PER_PLACE + 1));
+        second.close();
+
+        assertThat(growing.join(LONG)).isTrue();
+        assertThat(admission.waiting()).isEqualTo(1);
+        first.close();
+        assertThat(newRequest.join(LONG)).isTrue();
     }
 
     @Test

@@ -57,6 +57,7 @@ final class MemoryStore implements S3OperationProvider {
     private final SortedMap<String, Stored> objects = new ConcurrentSkipListMap<>();
     final Map<RegionName, String> regions = new ConcurrentHashMap<>();
     final AtomicLong bodyBytesRead = new AtomicLong();
+    volatile S3Response tagging = S3Response.ok();
 
     /** Adds a credential of another store. */
     void add(Credential credential) {
@@ -145,6 +146,7 @@ final class MemoryStore implements S3OperationProvider {
                 onNewBucket(S3Operation.CREATE_BUCKET, this::createBucket),
                 onBucket(S3Operation.HEAD_BUCKET, _ -> S3Response.ok()),
                 onBucket(S3Operation.LIST_OBJECTS_V2, this::list),
+                onBucket(S3Operation.GET_BUCKET_TAGGING, _ -> tagging),
                 onBucket(S3Operation.PUT_BUCKET_TAGGING, this::putTagging),
                 onObject(S3Operation.PUT_OBJECT, this::put),
                 onObject(S3Operation.GET_OBJECT, this::get),

@@ -25,11 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The exact bytes of requests and responses that clients and proxies depend on. */
@@ -535,6 +537,28 @@ class WireIT {
             assertThat(metrics)
                     .contains(
                             "anvil_s3_requests_seconds_count{code=\"NoSuchKey\",operation=\"GetObject\",status=\"404\"}");
+        }
+    }
+
+    static Stream<String> invalidEndsOfChunkedBodies() {
+        return Stream.of(
+                "0\r\n" + "a:\r\n".repeat(10_000),
+                "0\r\na: " + "b".repeat(20_000) + "\r\n",
+                "0\r\na b\r\n",
+                "no size\r\n");
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("invalidEndsOfChunkedBodies")
+    void invalidChunksAndTrailersAreErrorsOfTheClient(String end) throws IOException {
+        try (RawClient client = client()) {
+            RawClient.Response response = client.exchange(
+                    signed("PUT", "/photos/trailers", "Transfer-Encoding: chunked\r\n") + "1\r\na\r\n" + end + "\r\n");
+
+            assertThat(response.status()).isEqualTo(400);
+            assertThat(response.body()).contains("<Code>BadRequest</Code>");
+            assertThat(client.isEnded()).isTrue();
+            assertThat(gateway.store().object("photos", "trailers")).isNull();
         }
     }
 

@@ -415,6 +415,13 @@ public final class MemoryGateway implements AutoCloseable {
                 xml.document().accept(writer);
                 writer.finish();
             }
+            case S3Response.Body.Document document -> {
+                try {
+                    document.writer().writeTo(out);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
             case S3Response.Body.Stream stream -> {
                 headers.put("content-length", Long.toString(stream.length()));
                 if (!head) {

@@ -134,8 +134,8 @@ class MinioAdminOperationsTest {
                             List.of(SECRET),
                             MemoryGateway.accessKeys(_ -> Optional.empty()).ownerOf(credential))));
             ByteArrayOutputStream out = new ByteArrayOutputStream();
-            if (response.body() instanceof S3Response.Body.Stream stream) {
-                stream.writer().writeTo(out);
+            if (response.body() instanceof S3Response.Body.Document document) {
+                document.writer().writeTo(out);
             }
             return out.toString(StandardCharsets.ISO_8859_1);
         } catch (MinioAdminException e) {

@@ -1,6 +1,7 @@
 package dev.anvil.metadata.history;
 
 import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.metadata.Page;
 import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
@@ -9,6 +10,7 @@ import dev.anvil.metadata.object.LockAndEncryptionJsonCodec;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.Quota;
 import dev.anvil.runtime.failure.RefusalReason;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,17 +59,20 @@ public final class RestoreAndMergeExecutor {
     public DifferencePage preview(RestoreOrMergeRequest request, String from) {
         LoopDeadline limit = LoopDeadline.of(PREVIEW_TIME);
         List<DifferencePage.Difference> found = new ArrayList<>();
+        long bytes = 0;
         String next = from;
         do {
             DifferencePage page = previewStep(request, next);
-            found.addAll(page.differences());
+            for (DifferencePage.Difference difference : page.differences()) {
+                if (found.size() == MAX_DIFFERENCES || bytes >= Page.MAX_BYTES) {
+                    return new DifferencePage(found, difference.key());
+                }
+                found.add(difference);
+                bytes += difference.key().getBytes(StandardCharsets.UTF_8).length;
+            }
             next = page.next();
         } while (next != null && found.size() < MAX_DIFFERENCES && !limit.isReached());
-        return found.size() > MAX_DIFFERENCES
-                ? new DifferencePage(
-                        found.subList(0, MAX_DIFFERENCES),
-                        found.get(MAX_DIFFERENCES).key())
-                : new DifferencePage(found, next);
+        return new DifferencePage(found, next);
     }
 
     private DifferencePage previewStep(RestoreOrMergeRequest request, String from) {
@@ -163,13 +168,12 @@ public final class RestoreAndMergeExecutor {
                 .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the bucket has no change with the id " + id));
     }
 
-    /** Returns the last changes of a bucket, the newest first. */
+    /** Returns the last changes of a bucket, the newest first, without their conflicts, which can have megabytes. */
     public List<RestoreOrMergeJob> list(BucketId bucket) {
-        return database.statement(jdbc -> jdbc.sql(
-                        "select * from bucket_change where bucket_id = ? order by cut desc limit kept_changes()")
-                .param(bucket.value())
-                .query(RestoreOrMergeJob::of)
-                .list());
+        return database.statement(jdbc ->
+                jdbc.sql("""
+                        select listed.* from bucket_change c, jsonb_populate_record(c, '{"conflicts": []}') listed
+                        where c.bucket_id = ? order by c.cut desc limit kept_changes()""").param(bucket.value()).query(RestoreOrMergeJob::of).list());
     }
 
     /** Executes a step of some running changes. Returns false if there is none. */

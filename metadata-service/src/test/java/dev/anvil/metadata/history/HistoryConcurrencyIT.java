@@ -247,6 +247,7 @@ class HistoryConcurrencyIT {
 
         step.join();
         assertThat(history.changes.await(bucket, change, TIMEOUT).conflicts()).containsExactly("b");
+        assertThat(history.changes.list(bucket).getFirst().conflicts()).isEmpty();
         assertThat(history.sizes(bucket)).isEqualTo(Map.of("b", 3L));
     }
 

@@ -145,6 +145,21 @@ class HistoryIT {
     }
 
     @Test
+    void aPageOfDifferencesEndsAtASize() {
+        RestoreOrMergeRequest restore =
+                RestoreOrMergeRequest.restore(bucket, HISTORY.snapshot(bucket, "empty"), "", false);
+        List<String> keys = IntStream.range(1_000, 1_520)
+                .mapToObj(number -> number + "k".repeat(1_020))
+                .toList();
+        keys.forEach(key -> CATALOGUE.put(bucket, key, 1));
+
+        DifferencePage page = HISTORY.changes.preview(restore, "");
+
+        assertThat(page.differences().size()).isEqualTo(512);
+        assertThat(page.next()).isEqualTo(keys.get(512));
+    }
+
+    @Test
     void aListingOfThePastContinuesAfterManyKeysThatDidNotExist() {
         CATALOGUE.put(bucket, "z/old", 1);
         BucketId past = HISTORY.snapshot(bucket, "before");

@@ -207,6 +207,19 @@ class ConventionsTest {
                 .check(AnvilClasses.ALL);
     }
 
+    /** The gateway measures all other responses, and takes places for their size. */
+    @Test
+    void onlyTheContentOfObjectsIsStreamed() {
+        Set<String> streaming = AnvilClasses.ALL.get("dev.anvil.gateway.s3.S3Response").getMethodCallsToSelf().stream()
+                .filter(call -> call.getName().equals("stream"))
+                .map(call -> call.getOriginOwner().getSimpleName())
+                .collect(Collectors.toSet());
+        assertThat(streaming)
+                .as("classes that call S3Response.stream; use xml, text or document for data that is in memory")
+                .containsExactlyInAnyOrder(
+                        "ObjectReadOperations", "SelectObjectContentOperation", "ForwardedResponseConverter");
+    }
+
     @Test
     void linesHaveAtMost120Columns() {
         Path root = Checkout.root();

@@ -3,6 +3,8 @@ package dev.anvil.gateway.http.oneport;
 import dev.anvil.gateway.admission.MinRate;
 import dev.anvil.gateway.admission.SlowTransferDetector;
 import io.netty.channel.EventLoop;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The response data of the shared port that waits for its clients. If a client reads too slowly, its response is
- * aborted. If all responses together have too much data, the slowest one is aborted.
+ * aborted. If all responses together have too much data, the slowest ones are aborted.
  */
 final class SlowResponseAborter {
     /** The memory of a stream or connection besides its data. */
@@ -34,7 +36,7 @@ final class SlowResponseAborter {
     final class Response {
         private final EventLoop loop;
         private final SlowTransferDetector transfer;
-        private long bytes;
+        private final AtomicLong bytes = new AtomicLong();
 
         private Response(EventLoop loop, Runnable abort) {
             this.loop = loop;
@@ -45,35 +47,42 @@ final class SlowResponseAborter {
             if (count == 0) {
                 return;
             }
-            if (bytes == 0) {
+            if (bytes.getAndAdd(count) == 0) {
                 transfer.startWait();
                 waiting.add(this);
                 totalBytes.addAndGet(OVERHEAD_BYTES);
                 scheduleCheck(loop);
             }
-            bytes += count;
-            if (totalBytes.addAndGet(count) > maxBytes) {
-                waiting.stream()
-                        .map(response -> response.transfer)
-                        .filter(meter -> !meter.isEvicted())
-                        .min(SlowTransferDetector.SLOWEST_FIRST)
-                        .ifPresent(SlowTransferDetector::evict);
-            }
+            abortSlowest(Math.min(count, totalBytes.addAndGet(count) - maxBytes));
         }
 
         void sent(int count) {
             if (count == 0) {
                 return;
             }
-            bytes -= count;
             totalBytes.addAndGet(-count);
-            if (bytes == 0) {
+            if (bytes.addAndGet(-count) == 0) {
                 transfer.endWait(count);
                 waiting.remove(this);
                 totalBytes.addAndGet(-OVERHEAD_BYTES);
             } else {
                 transfer.addBytes(count);
             }
+        }
+    }
+
+    /** Frees this many bytes. One response is not sufficient, because it may be much smaller than the new one. */
+    private void abortSlowest(long bytes) {
+        long missing = bytes;
+        while (missing > 0) {
+            Optional<Response> slowest = waiting.stream()
+                    .filter(response -> !response.transfer.isEvicted())
+                    .min(Comparator.comparing(response -> response.transfer, SlowTransferDetector.SLOWEST_FIRST));
+            if (slowest.isEmpty()) {
+                return;
+            }
+            missing -= slowest.get().bytes.get() + OVERHEAD_BYTES;
+            slowest.get().transfer.evict();
         }
     }
 

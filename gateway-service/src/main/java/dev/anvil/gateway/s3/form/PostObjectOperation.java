@@ -76,6 +76,7 @@ final class PostObjectOperation implements S3OperationProvider {
                 access.authorize(putRequest);
                 ExpectedBucketOwnerCheck.require(putRequest);
                 CriticalHeaders.requireRead(context);
+                context.admitAs().accept(signer);
                 S3Response stored = putHandler.get().handle(putRequest);
                 body.digests();
                 return FormResponse.of(form, request, put.key(), stored);

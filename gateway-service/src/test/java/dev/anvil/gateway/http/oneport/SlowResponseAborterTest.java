@@ -1,6 +1,7 @@
 package dev.anvil.gateway.http.oneport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.gateway.admission.MinRate;
 import io.netty.channel.DefaultEventLoop;
@@ -42,6 +43,18 @@ class SlowResponseAborterTest {
         // Nothing is left, so the next one has all the memory.
         response(responses, "next").queued(3 * MEBIBYTE);
         assertThat(ended).isEmpty();
+    }
+
+    @Test
+    void aLargeResponseDisplacesAsManyBytesAsItNeeds() {
+        SlowResponseAborter responses = new SlowResponseAborter(new MinRate(1, Duration.ofMinutes(1)), 2 * MEBIBYTE);
+        for (int i = 0; i < 64; i++) {
+            response(responses, "small").queued(16 << 10);
+        }
+
+        response(responses, "large").queued(MEBIBYTE);
+
+        await().until(() -> ended.size() >= 32 || ended.contains("large"));
     }
 
     @Test
