@@ -32,13 +32,15 @@ record Footprint(long residentMiB, long threads, long descriptors) {
 
     /** Returns the size of the live heap after a full garbage collection. */
     static long heapMiB(ProcessHandle process) throws IOException, InterruptedException {
-        jcmd(process, "GC.run");
         long used = 0;
         // Young and old generation each have a line with "used"; those of the metaspace follow.
-        String info = jcmd(process, "GC.heap_info");
+        String info = jcmd(process, "GC.run\nGC.heap_info");
         int metaspace = info.indexOf("Metaspace");
         for (Matcher line = HEAP.matcher(metaspace < 0 ? info : info.substring(0, metaspace)); line.find(); ) {
             used += Long.parseLong(line.group(1)) >> 10;
+        }
+        if (used == 0) {
+            throw new AssertionError("jcmd did not report the size of the heap: " + info);
         }
         return used;
     }
@@ -52,9 +54,12 @@ record Footprint(long residentMiB, long threads, long descriptors) {
         }
     }
 
+    /** Executes each line of the command. */
     private static String jcmd(ProcessHandle process, String command) throws IOException, InterruptedException {
         Process jcmd = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                        "-J-XX:TieredStopAtLevel=1",
+                        "-J-XX:+UseSerialGC",
                         Long.toString(process.pid()),
                         command)
                 .redirectErrorStream(true)

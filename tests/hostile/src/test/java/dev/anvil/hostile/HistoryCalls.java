@@ -37,6 +37,10 @@ final class HistoryCalls implements Attack {
     }
 
     private String request(String path, String method, String json) {
+        return request(target, path, method, json);
+    }
+
+    static String request(Target target, String path, String method, String json) {
         return target.credentials()
                         .head(
                                 "POST",

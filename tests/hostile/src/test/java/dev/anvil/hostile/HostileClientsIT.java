@@ -6,6 +6,7 @@ import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
 import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +44,7 @@ class HostileClientsIT {
     private static final Duration QUIET = Duration.ofSeconds(1);
 
     /**
-     * 99 % of the requests must end within this time. On a busy machine the limit is based on a measurement before the
+     * 99 % of the requests must end within this time. On a busy machine the limit is based on a measurement after the
      * attack.
      */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -70,6 +71,10 @@ class HostileClientsIT {
 
     private static final Duration ROUND_PAUSE = Duration.ofMillis(100);
 
+    /** These attacks must not delay anonymous visitors either. */
+    private static final Set<Scenario> WITHOUT_ANY_RIGHT =
+            Set.of(Scenario.SLOW_FORM_UPLOADS, Scenario.FORMS_OF_APIS, Scenario.SLOW_IDENTITY_PROVIDERS);
+
     @TempDir
     static Path folder;
 
@@ -95,7 +100,7 @@ class HostileClientsIT {
         AttackedSuite attacked = suite();
         boolean survived = false;
         try {
-            attack(scenario, attacked, false);
+            attack(scenario, attacked);
             survived = true;
         } finally {
             if (!survived) {
@@ -111,44 +116,46 @@ class HostileClientsIT {
         if (running == null) {
             running = AttackedSuite.start(folder.resolve("data-" + starts++));
             suite = running;
+            // The first requests load classes.
+            var _ = withoutAttack(running);
         }
         return running;
     }
 
-    /**
-     * A few slow requests may be caused by other programs on the machine, so that only a second attack with the same
-     * effect is a failure.
-     */
-    private static void attack(Scenario scenario, AttackedSuite attacked, boolean repeated) throws Exception {
-
-        long seed = SEED + scenario.name().hashCode();
-        WellBehavedClient.Outcome quiet;
+    private static WellBehavedClient.Outcome withoutAttack(AttackedSuite attacked) throws InterruptedException {
         try (S3Client s3 = attacked.client()) {
-            WellBehavedClient client = new WellBehavedClient(s3, seed);
+            WellBehavedClient client = new WellBehavedClient(s3, SEED);
             Deadline.after(QUIET).pause(QUIET);
-            quiet = client.finish();
+            return client.finish();
         }
+    }
+
+    private static void attack(Scenario scenario, AttackedSuite attacked) throws Exception {
+        long seed = SEED + scenario.name().hashCode();
+        Violations violations = new Violations();
+        Attack attack = scenario.against(attacked.target(), violations);
         Footprint before = Footprint.of(attacked.handle());
         int errorsBefore = attacked.errors().size();
-        Violations violations = new Violations();
-
         WellBehavedClient.Outcome attackedClient;
         long peak;
         Future<Long> liveHeap;
         try (S3Client s3 = attacked.client();
                 PeakMemory memory = new PeakMemory(attacked.handle())) {
             WellBehavedClient client = new WellBehavedClient(s3, seed);
+            if (WITHOUT_ANY_RIGHT.contains(scenario)) {
+                client.alsoVisit(attacked.target());
+            }
             try {
                 Deadline end = Deadline.after(ATTACK);
                 liveHeap = measureLater(attacked);
-                repeat(scenario.against(attacked.target(), violations), seed, end);
+                repeat(attack, seed, end);
             } finally {
                 attackedClient = client.finish();
             }
             peak = memory.mebibytes();
         }
-        System.out.println(scenario.description() + " by -Danvil.seed=" + SEED + ": " + attackedClient + "; before: "
-                + quiet + "; at most " + peak + " MiB resident");
+        System.out.println(scenario.description() + " by -Danvil.seed=" + SEED + ": " + attackedClient + "; at most "
+                + peak + " MiB resident");
 
         assertThat(attacked.handle().isAlive())
                 .as("the process is running: %s", attacked.process().output())
@@ -158,11 +165,6 @@ class HostileClientsIT {
                 .succeedsWithin(RECOVERY)
                 .satisfies(mebibytes -> assertThat(mebibytes).isLessThan(MAX_LIVE_HEAP_MIB));
         assertThat(attackedClient.failures()).as("failures despite retries").isEmpty();
-        Duration busy = quiet.percentile(99).multipliedBy(BUSY_FACTOR);
-        boolean inTime = attackedClient.percentile(99).compareTo(busy.compareTo(TIMEOUT) > 0 ? busy : TIMEOUT) < 0;
-        assertThat(inTime || !repeated)
-                .as("p99 below %s, twice: %s", TIMEOUT, attackedClient)
-                .isTrue();
         assertThat(violations.all()).as("internal errors").isEmpty();
         assertThat(peak).as("resident MiB").isLessThan(MAX_RESIDENT_MIB);
         assertThat(attacked.errors().stream().skip(errorsBefore))
@@ -170,9 +172,21 @@ class HostileClientsIT {
                 .isEmpty();
         awaitRecovery(attacked, before);
         awaitConsole(attacked);
-        if (!inTime) {
-            attack(scenario, attacked, true);
+        // Last, because only this failure may be caused by other programs on the machine.
+        requireInTime(attackedClient, attacked);
+    }
+
+    private static void requireInTime(WellBehavedClient.Outcome during, AttackedSuite attacked)
+            throws InterruptedException {
+        if (during.percentile(99).compareTo(TIMEOUT) < 0) {
+            return;
         }
+        WellBehavedClient.Outcome quiet = withoutAttack(attacked);
+        Duration busy = quiet.percentile(99).multipliedBy(BUSY_FACTOR);
+        TooSlow.assertAtMost(
+                "The 99th percentile (without the attack: " + quiet + ")",
+                during.percentile(99),
+                busy.compareTo(TIMEOUT) > 0 ? busy : TIMEOUT);
     }
 
     /**

@@ -130,10 +130,21 @@ final class Http2Frames implements Attack {
 
     static void literal(ByteArrayOutputStream block, String name, String value) {
         block.write(0);
-        block.write(name.length());
-        block.writeBytes(name.getBytes(StandardCharsets.US_ASCII));
-        block.write(value.length());
-        block.writeBytes(value.getBytes(StandardCharsets.US_ASCII));
+        string(block, name);
+        string(block, value);
+    }
+
+    /** Lengths from 127 on continue in further bytes, https://www.rfc-editor.org/rfc/rfc7541#section-5.1 */
+    private static void string(ByteArrayOutputStream block, String text) {
+        int rest = text.length();
+        if (rest >= 0x7f) {
+            block.write(0x7f);
+            for (rest -= 0x7f; rest >= 0x80; rest >>= 7) {
+                block.write(rest | 0x80);
+            }
+        }
+        block.write(rest);
+        block.writeBytes(text.getBytes(StandardCharsets.US_ASCII));
     }
 
     private static byte[] random(SplittableRandom random, int atMost) {

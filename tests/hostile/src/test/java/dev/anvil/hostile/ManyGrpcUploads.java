@@ -6,7 +6,6 @@ import dev.anvil.api.v1.ObjectMetadata;
 import dev.anvil.api.v1.ObjectServiceGrpc;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.api.v1.PutObjectResponse;
-import dev.anvil.client.GatewayConnection;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -55,7 +54,7 @@ final class ManyGrpcUploads implements Attack {
         List<Upload> uploads = new ArrayList<>();
         try {
             Metadata headers = new Metadata();
-            headers.put(AUTHORIZATION, "Bearer " + token());
+            headers.put(AUTHORIZATION, "Bearer " + target.token());
             for (int i = 0; i < UPLOADS; i++) {
                 ManagedChannel channel = NettyChannelBuilder.forAddress(
                                 target.api().getHost(), target.api().getPort())
@@ -80,14 +79,6 @@ final class ManyGrpcUploads implements Attack {
                 upload.call.cancel("the client goes away", null);
             }
             channels.forEach(ManagedChannel::shutdownNow);
-        }
-    }
-
-    private String token() {
-        SigV4 keys = target.credentials();
-        try (GatewayConnection server = new GatewayConnection(
-                target.api().getHost(), target.api().getPort(), false, keys.keyId(), keys.secret())) {
-            return server.token(List.of()).value();
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.function.BiFunction;
  * <p>{@code EntryPointsTest} fails if an entry point of the code is in no scenario. Its names are described in {@link
  * EntryPoints}; a star stands for any characters. A new operation of a known kind therefore needs no change here.
  */
-@SuppressWarnings("ImmutableEnumChecker") // Creating an attack changes nothing.
+@SuppressWarnings("ImmutableEnumChecker") // The functions that create attacks have no state.
 enum Scenario {
     // Requests that must be refused without an effect.
     MALFORMED_REQUESTS(ANONYMOUS, "nothing: the request is refused", MalformedRequests::new),
@@ -188,6 +188,14 @@ enum Scenario {
                             + ".s3-website.localhost\r\n\r\n",
                     ""),
             "http WebsiteRequestProcessor"),
+    LARGE_RESPONSES(
+            SIGNED_IN,
+            "listings, differences and histories with the longest keys, which the client does not read",
+            (target, _) -> new LargeResponses(target),
+            "s3 List*",
+            "s3 *History",
+            "grpc anvil.v1.HistoryService",
+            "grpc anvil.v1.ObjectService"),
 
     // What remains in caches and queues after the request.
     LARGE_SETTINGS(SIGNED_IN, "cached settings of buckets", LargeSettings::new, "s3 PutBucket*", "s3 PutObjectLock*"),

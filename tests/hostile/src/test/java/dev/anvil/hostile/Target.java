@@ -1,5 +1,6 @@
 package dev.anvil.hostile;
 
+import dev.anvil.client.GatewayConnection;
 import java.net.URI;
 import java.util.List;
 
@@ -31,6 +32,14 @@ record Target(
 
     List<URI> httpPorts() {
         return List.of(s3, api, management, console);
+    }
+
+    /** Returns an access token of the app for the gRPC API. */
+    String token() {
+        try (GatewayConnection server =
+                new GatewayConnection(api.getHost(), api.getPort(), false, credentials.keyId(), credentials.secret())) {
+            return server.token(List.of()).value();
+        }
     }
 
     /** Returns the head of an anonymous request for S3. */

@@ -1,5 +1,6 @@
 package dev.anvil.hostile;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,6 +39,29 @@ final class WellBehavedClient implements AutoCloseable {
             threads.add(Thread.ofPlatform()
                     .name("well-behaved-" + i)
                     .start(() -> work(number, new SplittableRandom(seed + number))));
+        }
+    }
+
+    /** Also reads a public object without a signature and without retries, as a browser does. */
+    void alsoVisit(Target target) {
+        threads.add(Thread.ofPlatform().name("visitor").start(() -> {
+            while (running.get()) {
+                timed("visit", () -> visit(target));
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        }));
+    }
+
+    private void visit(Target target) {
+        try (RawConnection connection = new RawConnection(target.s3())) {
+            int status = connection
+                    .send(target.head("GET /" + Target.PUBLIC_BUCKET + "/" + Target.SMALL_OBJECT))
+                    .status(Duration.ofMinutes(1));
+            if (status != 200) {
+                failures.add("a visitor got the status " + status);
+            }
+        } catch (IOException e) {
+            failures.add("a visit failed: " + e);
         }
     }
 
