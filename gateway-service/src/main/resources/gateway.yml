@@ -84,6 +84,8 @@ anvil:
     replication:
       concurrency: ${ANVIL_REPLICATION_CONCURRENCY:16}
       ca: ${ANVIL_REPLICATION_CA:}
+    outbound:
+      allowed-local-hosts: ${ANVIL_ALLOWED_LOCAL_HOSTS:}
     forward:
       enabled: ${ANVIL_FORWARD_TO_REGIONS:}
       domain: ${anvil.gateway.s3-domain}

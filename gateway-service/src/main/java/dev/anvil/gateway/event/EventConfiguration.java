@@ -1,13 +1,11 @@
 package dev.anvil.gateway.event;
 
+import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.background.BackgroundTask;
-import dev.anvil.runtime.tls.TrustedAuthorities;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.net.http.HttpClient;
-import java.time.Duration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -15,8 +13,6 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(EventSettings.class)
 class EventConfiguration {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-
     @Bean
     StoredSettingSchema<?> webhookSettingType() {
         return WebhookRegistry.TYPE;
@@ -28,16 +24,13 @@ class EventConfiguration {
     }
 
     @Bean
+    WebhookClient webhookClient(EventSettings settings, LocalAddressFilter addresses) {
+        return new WebhookClient(settings, addresses);
+    }
+
+    @Bean
     BackgroundTask events(
-            EventQueue queue,
-            EventSettings settings,
-            WebhookRegistry webhooks,
-            RegionName region,
-            MeterRegistry meters) {
-        HttpClient http = HttpClient.newBuilder()
-                .connectTimeout(CONNECT_TIMEOUT)
-                .sslContext(new TrustedAuthorities("ANVIL_EVENTS_CA", settings.ca()).context())
-                .build();
+            EventQueue queue, WebhookClient http, WebhookRegistry webhooks, RegionName region, MeterRegistry meters) {
         EventSender sender = new EventSender(queue, new EventRecordWriter(region), webhooks, http, meters);
         return new BackgroundTask("events", sender);
     }

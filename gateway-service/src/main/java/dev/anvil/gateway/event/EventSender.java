@@ -6,21 +6,15 @@ import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.background.LeasedQueueConsumer;
 import dev.anvil.s3.error.S3ErrorException;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +27,6 @@ final class EventSender implements BackgroundTask.Work {
     private static final int CONCURRENCY = 16;
     private static final Duration LEASE = Duration.ofSeconds(60);
     private static final Duration WAIT = Duration.ofSeconds(20);
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration PAUSE_WITHOUT_WEBHOOKS = Duration.ofSeconds(5);
 
     /** The longest pause between two attempts is about an hour. */
@@ -49,7 +42,7 @@ final class EventSender implements BackgroundTask.Work {
     private final EventRecordWriter records;
     private final WebhookRegistry webhooks;
     private final LeasedQueueConsumer<ObjectEvent> work;
-    private final HttpClient http;
+    private final WebhookClient http;
     private final MeterRegistry meters;
     /** Webhooks that do not respond must not occupy all slots. */
     private final Semaphore slotsOfFailing = new Semaphore(CONCURRENCY / 4);
@@ -60,7 +53,7 @@ final class EventSender implements BackgroundTask.Work {
             EventQueue queue,
             EventRecordWriter records,
             WebhookRegistry webhooks,
-            HttpClient http,
+            WebhookClient http,
             MeterRegistry meters) {
         this.queue = queue;
         this.records = records;
@@ -138,27 +131,11 @@ final class EventSender implements BackgroundTask.Work {
 
     /** Returns why the webhook has not accepted the request, or an empty string. */
     private String post(Webhook webhook, String body) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(webhook.address())
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body));
-        if (!webhook.token().isBlank()) {
-            request.header("Authorization", "Bearer " + webhook.token());
-        }
-        // The timeout of the request would not include the body of the response.
-        CompletableFuture<HttpResponse<Void>> response =
-                http.sendAsync(request.build(), HttpResponse.BodyHandlers.discarding());
         try {
-            int status = response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).statusCode();
+            int status = http.post(webhook, body);
             return status / CLASS_OF_STATUS == SUCCESS ? "" : "status " + status;
-        } catch (ExecutionException e) {
-            return String.valueOf(e.getCause());
-        } catch (TimeoutException _) {
-            return "no complete response within " + TIMEOUT.toSeconds() + " seconds";
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return "the gateway is stopping";
-        } finally {
-            response.cancel(true);
+        } catch (IOException e) {
+            return String.valueOf(e.getMessage());
         }
     }
 

@@ -20,6 +20,7 @@ import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.iam.AdministratorIamExecutor;
+import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.peer.TenantProtoConverter;
 import dev.anvil.metadata.v1.App;
 import dev.anvil.metadata.v1.AppWithSecret;
@@ -70,6 +71,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private final IdentityProviderAdministration identityProviders;
     private final IdentityImporter identityImporter;
     private final SettingAdministration settings;
+    private final LocalAddressFilter addresses;
     private final BiFunction<dev.anvil.catalogue.bucket.Bucket, ReplicationTarget, ReplicationTarget> targetPreparer;
     private final DamagedBlobFinder damagedBlobFinder;
     private final OrphanedShardFinder orphanedShardFinder;
@@ -91,6 +93,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
             IdentityProviderAdministration identityProviders,
             IdentityImporter identityImporter,
             SettingAdministration settings,
+            LocalAddressFilter addresses,
             Optional<NodeInviter> inviter,
             BiFunction<dev.anvil.catalogue.bucket.Bucket, ReplicationTarget, ReplicationTarget> targetPreparer) {
         this.damagedBlobFinder = new DamagedBlobFinder(storageNodes);
@@ -100,6 +103,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         this.identityProviders = identityProviders;
         this.identityImporter = identityImporter;
         this.settings = settings;
+        this.addresses = addresses;
         this.inviter = inviter;
         this.targetPreparer = targetPreparer;
         this.nodes = new NodeDrainAndRemovalHandler(backends, lockedData);
@@ -122,12 +126,14 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
 
         methods.view(
                 AdminServiceGrpc.getListRegionsMethod(), r -> backends.regions().listRegions(r));
-        methods.change(
-                AdminServiceGrpc.getCreateRegionMethod(),
-                r -> backends.regions().createRegion(r));
-        methods.change(
-                AdminServiceGrpc.getUpdateRegionMethod(),
-                r -> backends.regions().updateRegion(r));
+        methods.change(AdminServiceGrpc.getCreateRegionMethod(), r -> {
+            addresses.requirePermitted(r.getEndpoint());
+            return backends.regions().createRegion(r);
+        });
+        methods.change(AdminServiceGrpc.getUpdateRegionMethod(), r -> {
+            addresses.requirePermitted(r.getEndpoint());
+            return backends.regions().updateRegion(r);
+        });
         methods.change(
                 AdminServiceGrpc.getDeleteRegionMethod(),
                 r -> backends.regions().deleteRegion(r));
@@ -383,6 +389,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     }
 
     private Replication putReplication(PutReplicationRequest request) {
+        addresses.requirePermitted(request.getTarget().getEndpoint());
         Bucket bucket = bucket(request.getBucket());
         ReplicationTarget target = targetPreparer.apply(
                 BucketProtoConverter.bucket(bucket),

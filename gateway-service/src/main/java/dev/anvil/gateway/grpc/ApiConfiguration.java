@@ -7,6 +7,7 @@ import dev.anvil.gateway.admission.QuotaGuard;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
+import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.replication.TargetBucketPreparer;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.object.ObjectLookup;
@@ -80,6 +81,7 @@ class ApiConfiguration {
             ProviderDiagnostics diagnostics,
             List<StoredSettingSchema<?>> settingTypes,
             StoredSettingCache storedSettings,
+            LocalAddressFilter addresses,
             ObjectProvider<NodeInviter> inviter,
             TargetBucketPreparer targetBuckets) {
 
@@ -92,7 +94,8 @@ class ApiConfiguration {
                 accounts::execute,
                 new IdentityProviderAdministration(actions, diagnostics),
                 importer,
-                new SettingAdministration(settingTypes, storedSettings),
+                new SettingAdministration(settingTypes, storedSettings, addresses),
+                addresses,
                 Optional.ofNullable(inviter.getIfAvailable()),
                 targetBuckets::prepare);
     }

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.gateway.setting.StoredSettingSchema;
@@ -21,15 +22,21 @@ final class SettingAdministration {
     private static final String HIDDEN = "(hidden)";
     private static final String URL = "url";
 
+    /** The fields with an address to which gateways connect. */
+    private static final List<String> ADDRESSES = List.of(URL, "issuer");
+
     /** The scheme and the host. The user, the path and the query of a webhook often contain its secret. */
     private static final Pattern ORIGIN = Pattern.compile("^(\\w+://)(?:[^/?#]*@)?([^/?#]*).*");
 
     private final List<StoredSettingSchema<?>> types;
     private final StoredSettingCache settings;
+    private final LocalAddressFilter addresses;
 
-    SettingAdministration(List<StoredSettingSchema<?>> types, StoredSettingCache settings) {
+    SettingAdministration(
+            List<StoredSettingSchema<?>> types, StoredSettingCache settings, LocalAddressFilter addresses) {
         this.types = List.copyOf(types);
         this.settings = settings;
+        this.addresses = addresses;
     }
 
     Setting put(PutSettingRequest request, AdminBackendClients backends) {
@@ -46,6 +53,10 @@ final class SettingAdministration {
             throw ServiceFailure.invalid("a field has the value " + HIDDEN + " of a listing: give the secret itself");
         }
         var _ = IllegalArgumentExceptionTranslator.read(stored(setting), type::parse);
+        ADDRESSES.stream()
+                .filter(setting::containsFields)
+                .map(setting::getFieldsOrThrow)
+                .forEach(addresses::requirePermitted);
         Setting result = backends.settings()
                 .putSetting(PutSettingRequest.newBuilder()
                         .setSetting(setting)

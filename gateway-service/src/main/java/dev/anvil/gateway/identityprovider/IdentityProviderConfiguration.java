@@ -1,6 +1,7 @@
 package dev.anvil.gateway.identityprovider;
 
 import com.github.benmanes.caffeine.cache.Ticker;
+import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.runtime.tls.TrustedAuthorities;
@@ -23,9 +24,15 @@ class IdentityProviderConfiguration {
 
     @Bean
     IdentityProviderHttpClient providerDocuments(
-            SingleSignOnSettings settings, TrustedAuthorities authorities, IdentityProviderRegistry methods) {
+            SingleSignOnSettings settings,
+            TrustedAuthorities authorities,
+            IdentityProviderRegistry methods,
+            LocalAddressFilter addresses) {
         return new IdentityProviderHttpClient(
-                authorities, settings.plaintextHosts(), methods::hasIssuer, SystemDefaultDnsResolver.INSTANCE);
+                authorities,
+                settings.plaintextHosts(),
+                issuer -> methods.mayBeLocal(issuer, addresses),
+                SystemDefaultDnsResolver.INSTANCE);
     }
 
     @Bean
@@ -48,11 +55,21 @@ class IdentityProviderConfiguration {
 
     @Bean
     IdentityProviderRegistry signInMethods(
-            SingleSignOnSettings settings, StoredSettingCache stored, TrustedAuthorities authorities) {
+            SingleSignOnSettings settings,
+            StoredSettingCache stored,
+            TrustedAuthorities authorities,
+            LocalAddressFilter addresses) {
         // A change of the settings does not allow further attempts.
         PasswordAttemptLimit attempts = new PasswordAttemptLimit(Ticker.systemTicker());
         return new IdentityProviderRegistry(
-                settings, stored, ldap -> new LdapDirectory(ldap, authorities, settings.plaintextHosts(), attempts));
+                settings,
+                stored,
+                ldap -> new LdapDirectory(
+                        ldap,
+                        authorities,
+                        settings.plaintextHosts(),
+                        ldap.equals(settings.ldap()) ? SystemDefaultDnsResolver.INSTANCE : addresses,
+                        attempts));
     }
 
     @Bean

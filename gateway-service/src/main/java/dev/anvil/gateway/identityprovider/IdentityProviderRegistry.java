@@ -1,9 +1,11 @@
 package dev.anvil.gateway.identityprovider;
 
+import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,8 +97,12 @@ public final class IdentityProviderRegistry {
         return List.copyOf(byIssuer.values());
     }
 
-    boolean hasIssuer(String issuer) {
-        return providers().stream().anyMatch(provider -> provider.issuer().equals(issuer));
+    /** A provider may be on this machine if it is in the variables, or if it is stored and has an allowed host. */
+    boolean mayBeLocal(String issuer, LocalAddressFilter addresses) {
+        return providers().stream()
+                .filter(provider -> provider.issuer().equals(issuer))
+                .anyMatch(provider -> variables.providers().contains(provider)
+                        || addresses.isAllowed(URI.create(issuer).getHost()));
     }
 
     /** Without settings, the directory refuses all sign-ins. */

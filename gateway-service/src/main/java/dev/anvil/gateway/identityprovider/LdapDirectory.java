@@ -16,6 +16,7 @@ import dev.anvil.gateway.identityprovider.LdapSignInException.Reason;
 import dev.anvil.model.AdminRole;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.apache.hc.client5.http.DnsResolver;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +41,7 @@ public final class LdapDirectory {
     private final GroupMapping<AdminRole> adminRoles;
     private final TrustedAuthorities authorities;
     private final boolean plaintext;
+    private final DnsResolver names;
     private final PasswordAttemptLimit attempts;
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
 
@@ -46,12 +49,14 @@ public final class LdapDirectory {
             LdapSettings settings,
             TrustedAuthorities authorities,
             Set<String> plaintextHosts,
+            DnsResolver names,
             PasswordAttemptLimit attempts) {
         this.settings = settings;
         this.roles = GroupMapping.toRoles("ANVIL_IDENTITY_LDAP_ROLES", settings.roles(), LdapDirectory::normalize);
         this.adminRoles =
                 GroupMapping.toAdminRoles("ANVIL_IDENTITY_LDAP_ADMINS", settings.admins(), LdapDirectory::normalize);
         this.authorities = authorities;
+        this.names = names;
         this.attempts = attempts;
         String host = settings.isEnabled() ? URI.create(settings.url()).getHost() : "";
         this.plaintext = IssuerUrlValidator.isLoopback(host) || plaintextHosts.contains(host);
@@ -123,11 +128,15 @@ public final class LdapDirectory {
         URI url = URI.create(settings.url());
         boolean tls = url.getScheme().equals("ldaps");
         int port = url.getPort() >= 0 ? url.getPort() : tls ? 636 : 389;
-        if (tls) {
-            return new LDAPConnection(authorities.context().getSocketFactory(), options, url.getHost(), port);
+        LDAPConnection connection = tls
+                ? new LDAPConnection(authorities.context().getSocketFactory(), options)
+                : new LDAPConnection(options);
+        try {
+            connection.connect(url.getHost(), names.resolve(url.getHost())[0], port, (int) TIMEOUT.toMillis());
+        } catch (UnknownHostException e) {
+            throw new LDAPException(ResultCode.CONNECT_ERROR, e.getMessage(), e);
         }
-        LDAPConnection connection = new LDAPConnection(options, url.getHost(), port);
-        if (!plaintext) {
+        if (!tls && !plaintext) {
             startTls(connection);
         }
         return connection;

@@ -1,6 +1,7 @@
 package dev.anvil.gateway.region;
 
 import dev.anvil.gateway.catalogue.RegionDirectory;
+import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.s3.RequestForwarder;
 import dev.anvil.model.RegionName;
 import java.time.InstantSource;
@@ -23,8 +24,8 @@ class ForwardConfiguration {
 
     @Lazy
     @Bean(destroyMethod = "close")
-    RegionHttpClient regionHttpClient(ForwardedRequestLimit limit) {
-        return new RegionHttpClient(limit.requests());
+    RegionHttpClient regionHttpClient(ForwardedRequestLimit limit, LocalAddressFilter addresses) {
+        return new RegionHttpClient(limit.requests(), addresses);
     }
 
     @Bean

@@ -2,6 +2,7 @@ package dev.anvil.gateway.region;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -39,12 +40,13 @@ final class RegionHttpClient implements AutoCloseable {
 
     private final CloseableHttpClient client;
 
-    RegionHttpClient(int maxConnections) {
+    RegionHttpClient(int maxConnections, DnsResolver names) {
         CharCodingConfig latin1 = CharCodingConfig.custom()
                 .setCharset(StandardCharsets.ISO_8859_1)
                 .build();
         client = HttpClients.custom()
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
+                        .setDnsResolver(names)
                         .setMaxConnTotal(maxConnections)
                         .setMaxConnPerRoute(maxConnections)
                         .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()

@@ -4,6 +4,7 @@ import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.copier.VersionCopier;
 import dev.anvil.gateway.content.ContentReader;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -16,8 +17,8 @@ import org.springframework.context.annotation.Configuration;
 @EnableConfigurationProperties(ReplicationSettings.class)
 class ReplicationConfiguration {
     @Bean(destroyMethod = "close")
-    ReplicationTargetS3Clients targetClients(ReplicationSettings settings) {
-        return new ReplicationTargetS3Clients(new TrustedAuthorities("ANVIL_REPLICATION_CA", settings.ca()));
+    ReplicationTargetS3Clients targetClients(ReplicationSettings settings, LocalAddressFilter addresses) {
+        return new ReplicationTargetS3Clients(new TrustedAuthorities("ANVIL_REPLICATION_CA", settings.ca()), addresses);
     }
 
     @Bean

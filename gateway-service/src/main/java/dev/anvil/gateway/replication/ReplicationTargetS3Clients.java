@@ -3,9 +3,10 @@ package dev.anvil.gateway.replication;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.anvil.catalogue.queue.ReplicationTarget;
+import dev.anvil.gateway.outbound.OutboundHttpClient;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.time.Duration;
-import javax.net.ssl.SSLContext;
+import org.apache.hc.client5.http.DnsResolver;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -27,14 +28,17 @@ final class ReplicationTargetS3Clients implements AutoCloseable {
     private final Cache<ReplicationTarget, S3Client> clients =
             Caffeine.newBuilder().maximumSize(MAX_CLIENTS).build();
     private final TrustedAuthorities authorities;
+    private final DnsResolver names;
     private @Nullable SdkHttpClient http;
 
-    ReplicationTargetS3Clients(TrustedAuthorities authorities) {
+    ReplicationTargetS3Clients(TrustedAuthorities authorities, DnsResolver names) {
         this.authorities = authorities;
+        this.names = names;
     }
 
-    SSLContext tls() {
-        return authorities.context();
+    /** Returns a client for requests that are not part of S3, which the caller closes. */
+    OutboundHttpClient newHttpClient(Duration timeout) {
+        return new OutboundHttpClient(authorities, names, timeout);
     }
 
     S3Client clientOf(ReplicationTarget target) {
@@ -63,6 +67,7 @@ final class ReplicationTargetS3Clients implements AutoCloseable {
             return existing;
         }
         SdkHttpClient created = Apache5HttpClient.builder()
+                .dnsResolver(names)
                 .maxConnections(MAX_CONNECTIONS)
                 .connectionTimeout(CONNECT_TIMEOUT)
                 .socketTimeout(SOCKET_TIMEOUT)

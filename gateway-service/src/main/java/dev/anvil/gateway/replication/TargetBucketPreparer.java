@@ -2,15 +2,15 @@ package dev.anvil.gateway.replication;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.queue.ReplicationTarget;
+import dev.anvil.gateway.outbound.OutboundHttpClient;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
+import org.apache.hc.client5.http.classic.methods.HttpGet;
+import org.apache.hc.core5.http.HttpResponse;
 import org.springframework.stereotype.Component;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -95,16 +95,10 @@ public final class TargetBucketPreparer {
 
     /** Anvil and MinIO keep them. MinIO recognizes stores that do by the same request. */
     private boolean keepsVersionIds(URI endpoint) {
-        HttpRequest request = HttpRequest.newBuilder(endpoint.resolve("/minio/health/live"))
-                .timeout(HEALTH_TIMEOUT)
-                .build();
-        try (HttpClient http = HttpClient.newBuilder().sslContext(clients.tls()).build()) {
-            return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == OK;
+        try (OutboundHttpClient http = clients.newHttpClient(HEALTH_TIMEOUT)) {
+            return http.send(new HttpGet(endpoint.resolve("/minio/health/live")), HttpResponse::getCode) == OK;
         } catch (IOException e) {
             throw ServiceFailure.invalid("cannot reach " + endpoint + ": " + FailureMessage.of(e));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw ServiceFailure.unavailable("the gateway is stopping", e);
         }
     }
 }

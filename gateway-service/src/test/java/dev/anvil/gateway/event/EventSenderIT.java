@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.anvil.catalogue.queue.ObjectEvent;
 import dev.anvil.gateway.event.EventSettings.Webhook;
+import dev.anvil.gateway.outbound.LocalAddressFilter;
+import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.RegionName;
@@ -15,17 +17,19 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +39,7 @@ import org.junit.jupiter.api.Test;
 class EventSenderIT {
     private final List<String> received = new CopyOnWriteArrayList<>();
     private final Map<String, Integer> statusByPath = new ConcurrentHashMap<>();
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final Set<String> allowedHosts = new HashSet<>();
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
     EventSenderIT() throws IOException {
@@ -51,7 +55,6 @@ class EventSenderIT {
 
     @AfterEach
     void stop() {
-        http.shutdownNow();
         server.stop(0);
     }
 
@@ -90,6 +93,15 @@ class EventSenderIT {
         assertThat(received).isEmpty();
     }
 
+    @Test
+    void aStoredWebhookOnThisMachineGetsEventsOnlyIfItsHostIsAllowed() throws InterruptedException {
+        assertThat(send(1, rule("stored", "Created"))).startsWith("retry");
+        assertThat(received).isEmpty();
+
+        allowedHosts.add("127.0.0.1");
+        assertThat(send(2, rule("stored", "Created"))).isEqualTo("complete");
+    }
+
     private static String rule(String webhook, String change) {
         return "<QueueConfiguration><Queue>arn:minio:sqs::" + webhook + ":webhook</Queue><Event>s3:Object" + change
                 + ":*</Event></QueueConfiguration>";
@@ -111,19 +123,23 @@ class EventSenderIT {
                 attempts);
         OneEvent queue = new OneEvent(event, new LinkedBlockingQueue<>());
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
-        WebhookRegistry webhooks = new WebhookRegistry(
-                List.of(new Webhook("first", url + "/first", "token"), new Webhook("second", url + "/second", "")),
-                new StoredSettingCache(List::of, () -> 0));
-
-        new EventSender(
-                        queue,
-                        new EventRecordWriter(new RegionName("us-east-1")),
-                        webhooks,
-                        http,
-                        new SimpleMeterRegistry())
-                .run();
-
-        return queue.reports().poll(30, TimeUnit.SECONDS);
+        EventSettings settings = new EventSettings(
+                List.of(new Webhook("first", url + "/first", "token"), new Webhook("second", url + "/second", "")), "");
+        StoredSetting stored =
+                new StoredSetting("webhook/stored", Map.of("url", url.replace("//", "//user:password@")));
+        WebhookRegistry webhooks =
+                new WebhookRegistry(settings.webhooks(), new StoredSettingCache(() -> List.of(stored), () -> 0));
+        try (WebhookClient http = new WebhookClient(
+                settings, LocalAddressFilter.allowing(allowedHosts, SystemDefaultDnsResolver.INSTANCE))) {
+            new EventSender(
+                            queue,
+                            new EventRecordWriter(new RegionName("us-east-1")),
+                            webhooks,
+                            http,
+                            new SimpleMeterRegistry())
+                    .run();
+            return queue.reports().poll(30, TimeUnit.SECONDS);
+        }
     }
 
     private record OneEvent(ObjectEvent event, BlockingQueue<String> reports) implements EventQueue {

@@ -44,9 +44,14 @@ import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.Usage;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
+import dev.anvil.metadata.v1.CreateRegionRequest;
 import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.GetTrafficRequest;
 import dev.anvil.metadata.v1.ListRegionsRequest;
+import dev.anvil.metadata.v1.PutReplicationRequest;
+import dev.anvil.metadata.v1.PutSettingRequest;
+import dev.anvil.metadata.v1.Setting;
+import dev.anvil.metadata.v1.UpdateRegionRequest;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
 import dev.anvil.model.AppPolicy;
@@ -65,6 +70,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -275,11 +282,52 @@ final class ApiTest {
         assertThatThrownBy(() -> put("photos", "dog", new byte[12], 6, null).get(30, TimeUnit.SECONDS))
                 .hasMessageContaining("UNAVAILABLE");
         assertRefused(Status.Code.UNAVAILABLE, () -> get(cat));
+        assertRefused(Status.Code.UNAVAILABLE, this::listPhotos);
         two.close();
         put("photos", "dog", new byte[12], 6, null).get(30, TimeUnit.SECONDS);
         assertThat(get(cat)).hasSize(12);
         assertThat(admission.placesInUse()).isEqualTo(1);
         one.close();
+    }
+
+    @Test
+    void aLargeResponseNeedsPlacesForItsSize() {
+        addApp("operator", AdminRole.READ_ONLY_VIEWER);
+        var admin = as(AdminServiceGrpc.newBlockingStub(channel), "operator");
+        ListRegionsRequest request = ListRegionsRequest.getDefaultInstance();
+        api.regionEndpoint = "x".repeat(FairRequestMemoryLimiter.RESPONSE_BYTES_PER_PLACE);
+
+        try (var _ = admission.enter(AppId.create(), admission.transfer(SlowTransferDetector.Connection.NONE), 2)) {
+            assertRefused(Status.Code.UNAVAILABLE, () -> admin.listRegions(request));
+        }
+
+        assertThat(admin.listRegions(request).getRegionsCount()).isEqualTo(1);
+        assertThat(admission.placesInUse()).isZero();
+    }
+
+    @Test
+    void administratorsCannotSetLocalAddresses() {
+        addApp("operator", AdminRole.SUPER_ADMIN);
+        var admin = as(AdminServiceGrpc.newBlockingStub(channel), "operator");
+        String url = "http://169.254.169.254";
+        Function<String, PutSettingRequest> setting = field -> PutSettingRequest.newBuilder()
+                .setSetting(Setting.newBuilder().setName("hook").putFields(field, url))
+                .build();
+        PutReplicationRequest.Builder replication = PutReplicationRequest.newBuilder();
+        replication.getTargetBuilder().setEndpoint(url);
+        List<Supplier<?>> calls = List.of(
+                () -> admin.putSetting(setting.apply("url")),
+                () -> admin.putSetting(setting.apply("issuer")),
+                () -> admin.putReplication(replication.build()),
+                () -> admin.createRegion(
+                        CreateRegionRequest.newBuilder().setEndpoint(url).build()),
+                () -> admin.updateRegion(
+                        UpdateRegionRequest.newBuilder().setEndpoint(url).build()));
+
+        for (Supplier<?> call : calls) {
+            assertThatThrownBy(call::get)
+                    .hasMessageContainingAll("INVALID_ARGUMENT", "169.254.169.254", "ANVIL_ALLOWED_LOCAL_HOSTS");
+        }
     }
 
     @Test

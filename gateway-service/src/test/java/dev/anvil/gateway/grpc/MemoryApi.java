@@ -16,10 +16,13 @@ import dev.anvil.gateway.identityprovider.IdentityProviderStatus;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
 import dev.anvil.gateway.memory.KeptRequests;
 import dev.anvil.gateway.memory.MemoryGateway;
+import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.object.ObjectLookup;
 import dev.anvil.gateway.s3.object.ServerSideObjectCopier;
+import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
+import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.metadata.v1.FindRequestsRequest;
 import dev.anvil.metadata.v1.GetTenantRequest;
 import dev.anvil.metadata.v1.ListRegionsRequest;
@@ -60,6 +63,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 
 /** The public API on a store in memory, with all its interceptors. */
 final class MemoryApi implements AutoCloseable {
@@ -73,6 +78,7 @@ final class MemoryApi implements AutoCloseable {
     final FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(3, Duration.ofMillis(50), MinRate.NONE);
     final RecordedActions identities = new RecordedActions();
     final KeptRequests recent = new KeptRequests();
+    volatile String regionEndpoint = "";
     private final Server server;
     private final Server metadata;
     final ManagedChannel channel;
@@ -84,7 +90,8 @@ final class MemoryApi implements AutoCloseable {
                     @Override
                     public void listRegions(ListRegionsRequest request, StreamObserver<ListRegionsResponse> observer) {
                         observer.onNext(ListRegionsResponse.newBuilder()
-                                .addRegions(Region.newBuilder().setName("eu-west-1"))
+                                .addRegions(
+                                        Region.newBuilder().setName("eu-west-1").setEndpoint(regionEndpoint))
                                 .build());
                         observer.onCompleted();
                     }
@@ -121,6 +128,7 @@ final class MemoryApi implements AutoCloseable {
         StaleBucketRetry retry = gateway.part(StaleBucketRetry.class);
         ObjectLookup lookup = gateway.part(ObjectLookup.class);
         CatalogueChangeListeners changes = new CatalogueChangeListeners(List.of());
+        LocalAddressFilter addresses = LocalAddressFilter.allowing(Set.of(), SystemDefaultDnsResolver.INSTANCE);
         server = started(InProcessServerBuilder.forName("api-" + System.identityHashCode(this))
                 .addService(new AccessTokenGrpcService(tokens, directory, MemoryGateway.accessKeys(directory)))
                 .addService(new BucketGrpcService(
@@ -173,9 +181,15 @@ final class MemoryApi implements AutoCloseable {
                         (_, account, action, _) -> account.name() + " " + action,
                         new IdentityProviderAdministration(new TenantIamClient(identities), new NoReports()),
                         new IdentityImporter(new TenantIamClient(identities), identities),
-                        new SettingAdministration(List.of(), new StoredSettingCache(List::of, () -> 0)),
+                        new SettingAdministration(
+                                List.of(new StoredSettingSchema<>(
+                                        "hook", false, "", List.of("url", "issuer"), Set.of(), StoredSetting::name)),
+                                new StoredSettingCache(List::of, () -> 0),
+                                addresses),
+                        addresses,
                         Optional.empty(),
                         (_, target) -> target))
+                .intercept(new GrpcAdmissionInterceptor(admission))
                 .intercept(new BearerInterceptor(
                         tokens,
                         directory,

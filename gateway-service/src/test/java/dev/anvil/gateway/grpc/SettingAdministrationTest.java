@@ -3,6 +3,7 @@ package dev.anvil.gateway.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.benmanes.caffeine.cache.Ticker;
+import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.gateway.setting.StoredSettingSchema;
@@ -11,13 +12,15 @@ import dev.anvil.model.AdminRole;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.junit.jupiter.api.Test;
 
 class SettingAdministrationTest {
     private final SettingAdministration administration = new SettingAdministration(
             List.of(new StoredSettingSchema<>(
                     "webhook", true, "", List.of("url", "token"), Set.of("token"), StoredSetting::id)),
-            new StoredSettingCache(List::of, Ticker.systemTicker()));
+            new StoredSettingCache(List::of, Ticker.systemTicker()),
+            LocalAddressFilter.allowing(Set.of(), SystemDefaultDnsResolver.INSTANCE));
 
     @Test
     void viewersSeeOnlyTheHostOfAWebhook() {

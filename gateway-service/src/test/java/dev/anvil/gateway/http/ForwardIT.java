@@ -259,6 +259,16 @@ class ForwardIT {
     }
 
     @Test
+    void doesNotForwardToALocalAddressThatIsNotAllowed() {
+        local.store().regions.put(REMOTE, "http://localhost:" + remote.s3Port());
+        assertThatThrownBy(
+                        () -> s3.getObjectAsBytes(b -> b.bucket("remote-bucket").key("any")))
+                .isInstanceOfSatisfying(
+                        S3Exception.class,
+                        failure -> assertThat(failure.statusCode()).isEqualTo(503));
+    }
+
+    @Test
     void reportsAnUnreachableRegion() {
         local.store().regions.put(REMOTE, "http://127.0.0.1:1");
         assertThatThrownBy(

@@ -81,6 +81,7 @@ final class TestGateway implements AutoCloseable {
                 "--anvil.gateway.api-address=127.0.0.1:0",
                 "--anvil.gateway.s3-domain=" + DOMAIN,
                 "--anvil.gateway.website-domain=" + WEBSITE_DOMAIN,
+                "--anvil.gateway.outbound.allowed-local-hosts=127.0.0.1",
                 "--management.server.address=127.0.0.1",
                 "--management.server.port=0"));
         arguments.addAll(List.of(more));
@@ -123,6 +124,7 @@ final class TestGateway implements AutoCloseable {
                 "dev.anvil.gateway.http",
                 "dev.anvil.gateway.sts",
                 "dev.anvil.gateway.identityprovider",
+                "dev.anvil.gateway.outbound",
                 "dev.anvil.gateway.s3.cors",
                 "dev.anvil.gateway.s3.form",
                 "dev.anvil.gateway.region"

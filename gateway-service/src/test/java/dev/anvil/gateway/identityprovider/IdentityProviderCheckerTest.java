@@ -57,7 +57,11 @@ class IdentityProviderCheckerTest {
                         settings,
                         new StoredSettingCache(List::of, () -> 0),
                         ldap -> new LdapDirectory(
-                                ldap, authorities, Set.of(), new PasswordAttemptLimit(Ticker.systemTicker()))),
+                                ldap,
+                                authorities,
+                                Set.of(),
+                                SystemDefaultDnsResolver.INSTANCE,
+                                new PasswordAttemptLimit(Ticker.systemTicker()))),
                 documents,
                 name -> Optional.ofNullable(accounts.get(name)),
                 new OneRole());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.benmanes.caffeine.cache.Ticker;
+import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.gateway.setting.StoredSettingSchema;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +36,7 @@ class IdentityProviderRegistryTest {
                         ldap,
                         new TrustedAuthorities("CA", ""),
                         Set.of(),
+                        SystemDefaultDnsResolver.INSTANCE,
                         new PasswordAttemptLimit(Ticker.systemTicker())));
     }
 
@@ -53,8 +56,15 @@ class IdentityProviderRegistryTest {
                 setting("openid/same", "issuer=" + ISSUER + " client=anvil admins=staff=super-admin"),
                 setting("openid/other", "issuer=https://two.example client=anvil"));
         assertThat(methods.providers()).map(SignInProviderSettings::name).containsExactly("Variables", "other");
-        assertThat(methods.hasIssuer("https://two.example")).isTrue();
-        assertThat(methods.hasIssuer("https://three.example")).isFalse();
+        LocalAddressFilter none = LocalAddressFilter.allowing(Set.of(), SystemDefaultDnsResolver.INSTANCE);
+        LocalAddressFilter some =
+                LocalAddressFilter.allowing(Set.of("two.example", "three.example"), SystemDefaultDnsResolver.INSTANCE);
+        assertThat(methods.mayBeLocal(ISSUER, none)).isTrue();
+        assertThat(methods.mayBeLocal("https://two.example", none)).isFalse();
+        assertThat(methods.mayBeLocal("https://two.example", some)).isTrue();
+        assertThat(methods.mayBeLocal("https://three.example", some))
+                .as("a provider of a tenant")
+                .isFalse();
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import com.unboundid.util.LDAPSDKException;
 import dev.anvil.gateway.identityprovider.LdapSignInException.Reason;
+import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.model.AdminRole;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.net.InetAddress;
@@ -15,6 +16,8 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +35,7 @@ class LdapDirectoryTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private InMemoryDirectoryServer server;
+    private DnsResolver names = SystemDefaultDnsResolver.INSTANCE;
 
     @BeforeEach
     void start() throws LDAPSDKException, UnknownHostException {
@@ -81,6 +85,7 @@ class LdapDirectoryTest {
                 settings,
                 new TrustedAuthorities("ANVIL_IDENTITY_CA", ""),
                 plaintextHosts,
+                names,
                 new PasswordAttemptLimit(nanos::get));
     }
 
@@ -96,6 +101,13 @@ class LdapDirectoryTest {
         assertThatExceptionOfType(LdapSignInException.class)
                 .isThrownBy(() -> directory.signIn(name, password))
                 .satisfies(refused -> assertThat(refused.reason()).isEqualTo(reason));
+    }
+
+    @Test
+    void aRefusedAddressIsNotContacted() {
+        names = LocalAddressFilter.allowing(Set.of(), SystemDefaultDnsResolver.INSTANCE);
+        assertRefused(direct(), "alice", "secret", Reason.UNAVAILABLE);
+        assertThat(direct().problem().orElseThrow()).contains("ANVIL_ALLOWED_LOCAL_HOSTS");
     }
 
     @Test

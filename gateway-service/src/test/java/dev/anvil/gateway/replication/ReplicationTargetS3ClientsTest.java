@@ -1,9 +1,11 @@
 package dev.anvil.gateway.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.anvil.catalogue.queue.ReplicationTarget;
+import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,18 +13,22 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.S3Client;
 
 class ReplicationTargetS3ClientsTest {
     private final BlockingQueue<String> paths = new LinkedBlockingQueue<>();
-    private final ReplicationTargetS3Clients clients =
-            new ReplicationTargetS3Clients(new TrustedAuthorities("ANVIL_REPLICATION_CA", ""));
+    private final ReplicationTargetS3Clients clients = new ReplicationTargetS3Clients(
+            new TrustedAuthorities("ANVIL_REPLICATION_CA", ""),
+            LocalAddressFilter.allowing(Set.of("127.0.0.1"), SystemDefaultDnsResolver.INSTANCE));
     private HttpServer store;
 
     @BeforeEach
@@ -40,6 +46,20 @@ class ReplicationTargetS3ClientsTest {
     void stop() {
         clients.close();
         store.stop(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"localhost", "0.0.0.0", "[::ffff:127.0.0.1]"})
+    void localAddressesAreNotContacted(String host) {
+        URI endpoint = URI.create("http://" + host + ":" + store.getAddress().getPort());
+        S3Client client = clients.clientOf(new ReplicationTarget(endpoint, "b", "us-east-1", "id", "key", true));
+
+        assertThatThrownBy(() -> client.headBucket(request -> request.bucket("b")))
+                .isInstanceOfSatisfying(
+                        SdkException.class,
+                        error -> assertThat(ReplicationErrorClassifier.describe(error))
+                                .contains("ANVIL_ALLOWED_LOCAL_HOSTS"));
+        assertThat(paths).isEmpty();
     }
 
     @ParameterizedTest

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,8 +86,8 @@ class ReplicatorTest {
     @Test
     void warningNamesTheBucketWhoseOtherStoreCannotBeUsed() throws Exception {
         try (MemoryGateway gateway = new MemoryGateway();
-                ReplicationTargetS3Clients clients =
-                        new ReplicationTargetS3Clients(new TrustedAuthorities("ANVIL_REPLICATION_CA", ""))) {
+                ReplicationTargetS3Clients clients = new ReplicationTargetS3Clients(
+                        new TrustedAuthorities("ANVIL_REPLICATION_CA", ""), SystemDefaultDnsResolver.INSTANCE)) {
             gateway.send("PUT", "/photos");
             gateway.send("PUT", "/photos/cat.jpg", "content");
             Bucket bucket = gateway.buckets.find(new BucketName("photos")).orElseThrow();

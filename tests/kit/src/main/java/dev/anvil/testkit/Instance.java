@@ -62,6 +62,8 @@ public final class Instance implements Suite {
     public static Instance launch(List<String> command, Path data, Map<String, String> environment) {
         Map<String, String> variables = new HashMap<>(environment);
         variables.putIfAbsent("CONSOLE_BIND_ADDR", "off");
+        // Webhooks, other sites and other regions of tests are on this machine.
+        variables.putIfAbsent("ANVIL_ALLOWED_LOCAL_HOSTS", "127.0.0.1");
         variables.computeIfPresent(JAVA_OPTIONS, (_, own) -> String.join(" ", JvmSettings.options()) + " " + own);
         return new Instance(data, new Tool(Checkout.root(), variables).start(command));
     }
