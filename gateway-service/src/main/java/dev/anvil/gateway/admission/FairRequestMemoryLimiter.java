@@ -3,6 +3,7 @@ package dev.anvil.gateway.admission;
 import dev.anvil.model.AppId;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import io.grpc.Context;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -106,6 +107,7 @@ public final class FairRequestMemoryLimiter {
         private final Condition changed;
         private final long arrival;
         private boolean admitted;
+        private boolean cancelled;
 
         Waiter(Place place, Kept kept, Condition changed, long arrival) {
             this.place = place;
@@ -255,6 +257,9 @@ public final class FairRequestMemoryLimiter {
         }
         queued.add(client);
         waiting++;
+        // A cancelled gRPC call belongs to no account any more, so it must not continue to wait.
+        Context.CancellationListener cancellation = _ -> cancel(waiter);
+        Context.current().addListener(cancellation, Runnable::run);
         try {
             await(waiter);
             return place;
@@ -262,10 +267,21 @@ public final class FairRequestMemoryLimiter {
             Thread.currentThread().interrupt();
             throw new S3ErrorException(S3ErrorCode.SERVICE_UNAVAILABLE);
         } finally {
+            Context.current().removeListener(cancellation);
             if (!waiter.admitted) {
                 leaveQueue(waiter);
                 removeIfUnused(client);
             }
+        }
+    }
+
+    private void cancel(Waiter waiter) {
+        lock.lock();
+        try {
+            waiter.cancelled = true;
+            waiter.changed.signal();
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -284,7 +300,7 @@ public final class FairRequestMemoryLimiter {
 
     private void await(Waiter waiter) throws InterruptedException {
         int evicted = 0;
-        for (int i = 0; i < EVICTION_CHECKS; i++) {
+        for (int i = 0; i < EVICTION_CHECKS && !waiter.cancelled; i++) {
             if (!waiter.admitted) {
                 if (fullSinceNanos == NOT_FULL && free <= 0) {
                     fullSinceNanos = System.nanoTime() | 1;
@@ -294,7 +310,7 @@ public final class FairRequestMemoryLimiter {
                 }
             }
             long left = timeout.toNanos() / EVICTION_CHECKS;
-            while (!waiter.admitted && left > 0) {
+            while (!waiter.admitted && !waiter.cancelled && left > 0) {
                 left = waiter.changed.awaitNanos(left);
             }
             if (waiter.admitted) {

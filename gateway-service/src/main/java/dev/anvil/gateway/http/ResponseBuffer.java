@@ -1,5 +1,6 @@
 package dev.anvil.gateway.http;
 
+import dev.anvil.s3.http.CpuTimeSlicer;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +14,10 @@ import java.util.function.LongConsumer;
 final class ResponseBuffer extends OutputStream {
     private static final int MAX_CHUNK_BYTES = 64 << 10;
 
+    /** Ordinary listings are smaller, and are written without pauses. */
+    private static final int LARGE_BYTES = 512 << 10;
+
+    private final CpuTimeSlicer slice = new CpuTimeSlicer();
     private final LongConsumer reservation;
     private final List<byte[]> chunks = new ArrayList<>();
     private long size;
@@ -29,7 +34,12 @@ final class ResponseBuffer extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) {
+        if (size > LARGE_BYTES) {
+            slice.pauseIfOver();
+        }
+        long before = System.nanoTime();
         reservation.accept(size + length);
+        slice.exclude(System.nanoTime() - before);
         size += length;
         int end = offset + length;
         for (int start = offset; start < end; start += MAX_CHUNK_BYTES) {

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.model.AppId;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import io.grpc.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -203,6 +204,20 @@ class FairRequestMemoryLimiterTest {
         assertThat(admission.waiting()).isEqualTo(1);
         first.close();
         assertThat(newRequest.join(LONG)).isTrue();
+    }
+
+    @Test
+    void aCancelledCallStopsWaiting() throws InterruptedException {
+        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(1, Duration.ofDays(1), MinRate.NONE);
+        enter(admission, APP, 1);
+        Context.CancellableContext call = Context.ROOT.withCancellation();
+        Thread thread = Thread.ofVirtual().start(call.wrap(() -> assertSlowDown(() -> enter(admission, APP, 1))));
+        await().until(() -> admission.waiting() == 1);
+
+        call.close();
+
+        assertThat(thread.join(LONG)).isTrue();
+        assertThat(admission.waiting()).isZero();
     }
 
     @Test
