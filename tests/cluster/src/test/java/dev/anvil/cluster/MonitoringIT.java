@@ -93,6 +93,10 @@ class MonitoringIT {
         try {
             TreeSet<String> silent = new TreeSet<>(expressions());
             assertThat(silent).hasSizeGreaterThan(30);
+            if (suite instanceof SeparateProcesses) {
+                // Anvil knows the free space only of the included PostgreSQL.
+                silent.remove("anvil_database_free_bytes");
+            }
             long end = System.nanoTime() + LIMIT.toNanos();
             for (int round = 0; !silent.isEmpty() && System.nanoTime() < end; round++) {
                 work(suite, round);
