@@ -292,7 +292,7 @@ begin
             select from list_layers(p_bucket, null, p_prefix, '', '', 1, 10000) l where l.key < c.below_key) then
         perform refuse('BUCKET_NOT_EMPTY', 'the target already has objects with this prefix: choose an empty bucket');
     end if;
-    perform forget_changes(p_bucket);
+    perform require_room_for_metadata(p_bucket), forget_changes(p_bucket);
     insert into bucket_change (
         change_id, bucket_id, kind, state, prefix, from_key, below_key, cut, source_id, source_at, overwrite,
         retention_mode, retain_until, most_bytes, most_objects, restrictions)
@@ -325,7 +325,7 @@ drop function if exists count_difference(bucket_change, text, bigint, integer);
 -- Counts a staged row that replaces p_present, or with p_sign = -1 its removal.
 create or replace function count_difference(
     c bucket_change, p_present object_version, p_staged object_version, p_sign integer
-) returns bucket_change language plpgsql immutable as $$
+) returns bucket_change language plpgsql stable as $$
 declare
     -- The objects that a branch inherits are not in its usage.
     counted boolean := is_object(p_present) and p_present.bucket_id = c.bucket_id;
@@ -334,6 +334,7 @@ begin
     c.replaced := c.replaced + p_sign * (is_object(p_staged) and is_object(p_present))::integer;
     c.deleted := c.deleted + p_sign * p_staged.delete_marker::integer;
     c.bytes := c.bytes + p_sign * p_staged.size;
+    c.metadata_bytes := c.metadata_bytes + p_sign * metadata_size(p_staged);
     c.more_objects := c.more_objects + p_sign * (is_object(p_staged)::integer - counted::integer);
     -- With versioning, the present version stays.
     c.more_bytes := c.more_bytes + p_sign * (p_staged.size
@@ -352,7 +353,7 @@ begin
     c := count_difference(c, version_in(layers_of(c.bucket_id, c.cut), p_staged.key), p_staged, -1);
     update bucket_change set
         added = greatest(c.added, 0), replaced = greatest(c.replaced, 0), deleted = c.deleted, bytes = c.bytes,
-        more_bytes = c.more_bytes, more_objects = c.more_objects
+        more_bytes = c.more_bytes, more_objects = c.more_objects, metadata_bytes = c.metadata_bytes
     where change_id = c.change_id;
 end $$;
 
@@ -439,25 +440,24 @@ begin
     return c;
 end $$;
 
--- The message if the staged rows would take the bucket beyond a quota, otherwise null. A change that does not add to
--- the usage is accepted also in a full bucket.
+-- The message if the staged rows would take the bucket beyond a quota, otherwise null. A change that adds neither
+-- content nor objects is accepted also in a full bucket.
 create or replace function exceeded_quota(c bucket_change) returns text
 language plpgsql stable as $$
 declare
     free record;
+    requested bigint := c.more_bytes + c.metadata_bytes;
 begin
     if c.most_bytes is null and c.most_objects is null then
         return null;
     end if;
-    select c.most_bytes - coalesce(sum(bytes + pending_bytes + snapshot_bytes), 0) as bytes,
+    select c.most_bytes - coalesce(sum(bytes + pending_bytes + snapshot_bytes + metadata_bytes), 0) as bytes,
         c.most_objects - coalesce(sum(objects), 0) as objects
-    into free from (
-        select objects, bytes, pending_bytes, snapshot_bytes from bucket_usage where bucket_id = c.bucket_id
-        union all
-        select objects, bytes, pending_bytes, snapshot_bytes from usage_delta where bucket_id = c.bucket_id) as used;
+    into free from usage_of(array[c.bucket_id], false);
     return 'nothing was changed, because the bucket or its tenant would exceed its quota of ' || case
-        when c.more_bytes > 0 and c.more_bytes > free.bytes
-            then format('bytes (requested: %s, free: %s)', c.more_bytes, greatest(free.bytes, 0))
+        when (c.more_bytes > 0 or c.more_objects > 0) and requested > greatest(free.bytes, 0)
+                and c.most_bytes is not null
+            then format('bytes (requested with metadata: %s, free: %s)', requested, greatest(free.bytes, 0))
         when c.more_objects > 0 and c.more_objects > free.objects
             then format('objects (requested: %s, free: %s)', c.more_objects, greatest(free.objects, 0))
         end || ': delete objects or snapshots, or ask an administrator for a larger quota';
@@ -480,7 +480,7 @@ begin
         delete from object_version where bucket_id = p_bucket.bucket_id and key = p_key and latest;
         if found then
             perform add_to_history(present, p_bucket.published), add_event(present, true),
-                note_usage(p_bucket.bucket_id, -1, -1, -present.size, 0, present.size);
+                note_usage(p_bucket.bucket_id, -1, -1, -present.size, 0, -metadata_size(present));
         end if;
         return;
     end if;
@@ -504,6 +504,7 @@ create or replace function apply_ordinary_rows(p_bucket bucket, p_keys text[]) r
 language plpgsql as $$
 declare
     moved object_version[];
+    last_held timestamptz := last_held_time(p_bucket.bucket_id, p_bucket.published);
 begin
     with staged as (
         delete from object_version s
@@ -517,15 +518,23 @@ begin
     ), gone as (
         delete from object_version o
         where o.bucket_id = p_bucket.bucket_id and o.latest and o.key = any (array(select key from staged))
-        returning o::object_version as version, o.key, o.size
+        returning o::object_version as version, o.key, o.size,
+            last_held > '-infinity' and coalesce(o.since, o.modified) <= last_held as held
     ), kept as (
-        insert into object_history (bucket_id, since, until, key, version)
-        select p_bucket.bucket_id, since_of(version), p_bucket.published, key, version from gone
+        insert into object_history (bucket_id, since, until, held_at, key, version)
+        select p_bucket.bucket_id, since_of(version), p_bucket.published,
+            case when held then last_held else '-infinity' end, key, version
+        from gone
     ), counted as (
-        insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, history_bytes)
-        select p_bucket.bucket_id, sum(objects), sum(objects), sum(objects * size), 0,
-            sum(case when objects < 0 then size else 0 end)
-        from (select 1 as objects, size from staged union all select -1, size from gone) as change having count(*) > 0
+        insert into usage_delta (
+            bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes, metadata_bytes,
+            history_metadata_bytes)
+        select p_bucket.bucket_id, count(*), count(*), sum(size), 0, 0, 0, sum(metadata_size(version)), 0
+        from staged having count(*) > 0
+        union all
+        select p_bucket.bucket_id, -count(*), -count(*), -sum(size), 0, sum(size), sum(size) * held::integer,
+            -sum(metadata_size(version)) * (not held)::integer, sum(metadata_size(version)) * (not held)::integer
+        from gone group by held
     )
     select array_agg(jsonb_populate_record(version, jsonb_build_object(
         'bucket_id', p_bucket.bucket_id, 'since', p_bucket.published,
@@ -557,7 +566,8 @@ begin
         inherited := without_versioning(clone_version(inherited, p_bucket));
         inherited.since := '-infinity';
         insert into object_version values (inherited.*);
-        perform take_references(blobs_of(inherited)), note_usage(p_bucket, 1, 1, inherited.size, 0);
+        perform take_references(blobs_of(inherited)),
+            note_usage(p_bucket, 1, 1, inherited.size, 0, metadata_size(inherited));
     end if;
 end $$;
 
@@ -598,14 +608,30 @@ begin
         update bucket set merged_at = earlier.source_at
         where bucket_id = branch and base_id = p_bucket
             and coalesce(earlier.source_at >= history_from, least(state_at, remembered_from) <= base_at);
+        perform start_hold_search(branch) where found;
     end loop;
 end $$;
 
+-- Adds the staged rows with keys in a range to what a change reserves, or with p_sign = -1 subtracts them.
+create or replace function reserve_staged_rows(c bucket_change, p_first text, p_last text, p_sign integer)
+returns bucket_change language plpgsql stable as $$
+begin
+    select c.more_bytes + p_sign * coalesce(sum(o.size), 0),
+        c.more_objects + p_sign * count(*) filter (where not o.delete_marker),
+        c.metadata_bytes + p_sign * coalesce(sum(metadata_size(o)), 0)
+    into c.more_bytes, c.more_objects, c.metadata_bytes
+    from object_version o where o.bucket_id = c.change_id and o.latest and o.key between p_first and p_last;
+    return c;
+end $$;
+
+drop function if exists advance_change(uuid, integer, interval, interval);
+
 -- Executes the next step of a change, and returns whether there was one. A step takes about p_step; one that applies
 -- rows holds the lock of the bucket alone, and is followed by a pause. Nothing happens during the pause, or if another
--- process is executing a step.
-create or replace function advance_change(p_change uuid, p_limit integer, p_step interval, p_reclaim_delay interval)
-returns boolean
+-- process is executing a step. Without p_may_publish the change stops when all its rows are staged.
+create or replace function advance_change(
+    p_change uuid, p_limit integer, p_step interval, p_reclaim_delay interval, p_may_publish boolean default true
+) returns boolean
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
     c bucket_change;
@@ -627,6 +653,8 @@ begin
         keys := array(
             select key from object_version where bucket_id = p_change and latest and key >= c.from_key
             order by key limit p_limit);
+        -- The rows that this step applies count in the bucket from now on.
+        c := reserve_staged_rows(c, keys[1], keys[cardinality(keys)], -1);
         if b.versioning = 0 and b.notifications is null then
             perform apply_ordinary_rows(b, keys);
         end if;
@@ -638,6 +666,7 @@ begin
             perform apply_staged_row(b, staged_key);
             if clock_timestamp() > deadline then
                 c.from_key := staged_key;
+                c := reserve_staged_rows(c, staged_key, keys[cardinality(keys)], 1);
                 exit;
             end if;
         end loop;
@@ -656,7 +685,7 @@ begin
     elsif exists (select from written_key where change_id = p_change offset p_limit) then
         perform lock_bucket(c.bucket_id);
         c := check_written_keys(c, 10 * p_limit, p_reclaim_delay);
-    else
+    elsif p_may_publish then
         c.published := cut_bucket(c.bucket_id);
         c := check_written_keys(c, null, p_reclaim_delay);
         c.refusal := case when c.conflicts = '{}' then exceeded_quota(c) end;
@@ -685,8 +714,8 @@ begin
     update bucket_change set
         state = c.state, from_key = c.from_key, published = c.published, paused_until = c.paused_until,
         added = c.added, replaced = c.replaced, deleted = c.deleted, bytes = c.bytes, conflicts = c.conflicts,
-        more_bytes = c.more_bytes, more_objects = c.more_objects, refusal = c.refusal,
-        refusal_reason = c.refusal_reason
+        more_bytes = c.more_bytes, more_objects = c.more_objects, metadata_bytes = c.metadata_bytes,
+        refusal = c.refusal, refusal_reason = c.refusal_reason
     where change_id = p_change;
     return true;
 end $$;

@@ -32,6 +32,10 @@ declare
     done integer[] := '{}';
     b bucket;
     batch_time timestamptz;
+    last_held timestamptz;
+    metadata bigint;
+    -- The metadata of the replaced row, unless a time holds it.
+    released bigint;
     former record;
     put record;
     present object_version;
@@ -56,6 +60,7 @@ begin
             on conflict (blob_id) do nothing;
             -- The blob exists if the commit was sent before.
             if found then
+                metadata := metadata_size(p_keys[1], p_attributes[1]::jsonb, p_tags[1]::jsonb);
                 if former.size is null then
                     insert into object_version (
                         bucket_id, version_id, commit_id, blob_id, written_by, size, ordinal, modified, since,
@@ -64,11 +69,16 @@ begin
                         p_buckets[1], null_version(), p_commits[1], p_blobs[1], p_writers[1], p_sizes[1], 1, modified,
                         batch_time, 0, true, false, false, p_keys[1], p_etags[1], p_checksums[1]::jsonb,
                         p_attributes[1]::jsonb, p_tags[1]::jsonb);
-                    insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, changed)
-                    values (p_buckets[1], 1, 1, p_sizes[1], 0, batch_time);
+                    insert into usage_delta (
+                        bucket_id, objects, versions, bytes, pending_bytes, metadata_bytes, changed)
+                    values (p_buckets[1], 1, 1, p_sizes[1], 0, metadata, batch_time);
                 else
-                    insert into object_history (bucket_id, since, until, key, version)
-                    values (p_buckets[1], coalesce(former.since, former.modified), batch_time, p_keys[1], former.present);
+                    present := former.present;
+                    last_held := case when since_of(present) <= former.cut
+                        then holding_time(present, batch_time) else '-infinity' end;
+                    released := case when last_held = '-infinity' then metadata_size(present) else 0 end;
+                    insert into object_history (bucket_id, since, until, held_at, key, version)
+                    values (p_buckets[1], since_of(present), batch_time, last_held, p_keys[1], present);
                     update object_version set
                         commit_id = p_commits[1], blob_id = p_blobs[1], written_by = p_writers[1], size = p_sizes[1],
                         modified = commit_objects.modified, since = batch_time, part_count = 0, etag = p_etags[1],
@@ -77,8 +87,12 @@ begin
                         legal_hold_changed = null, origin = null
                     where bucket_id = p_buckets[1] and key = p_keys[1] and latest;
                     insert into usage_delta (
-                        bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed)
-                    values (p_buckets[1], 0, 0, p_sizes[1] - former.size, 0, former.size, batch_time, 1);
+                        bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes,
+                        metadata_bytes, history_metadata_bytes, changed, removed)
+                    values (
+                        p_buckets[1], 0, 0, p_sizes[1] - former.size, 0, former.size,
+                        case when last_held = '-infinity' then 0 else former.size end, metadata - released, released,
+                        batch_time, 1);
                 end if;
                 place := 1;
                 outcome := 'OK';
@@ -94,9 +108,11 @@ begin
     for b in select * from bucket k where not alone and k.bucket_id = any (p_buckets) and is_ordinary(k)
     loop
         batch_time := next_time(b.cut, null);
+        last_held := case when b.cut > '-infinity' then last_held_time(b.bucket_id, 'infinity') else b.cut end;
         for place, modified in
             with ordinary as (
                 select one.*, o.version as present, coalesce(o.size, 0) as present_size,
+                    coalesce(o.since, o.modified) <= last_held as held,
                     greatest(catalogue_clock(), o.modified) as modified,
                     greatest(batch_time, o.since + interval '1 microsecond') as since
                 from generate_subscripts(p_keys, 1) as i
@@ -119,8 +135,10 @@ begin
             ), new as (
                 select * from ordinary where blob_id = any (array(select blob_id from born))
             ), kept as (
-                insert into object_history (bucket_id, since, until, key, version)
-                select b.bucket_id, since_of(new.present), since, key, new.present from new where present_size > 0
+                insert into object_history (bucket_id, since, until, held_at, key, version)
+                select b.bucket_id, since_of(new.present), since, case when held then last_held else '-infinity' end,
+                    key, new.present
+                from new where present_size > 0
             ), stored as (
                 insert into object_version as v (
                     bucket_id, version_id, commit_id, blob_id, written_by, size, ordinal, modified, since, part_count,
@@ -135,11 +153,17 @@ begin
                     etag = excluded.etag, checksums = excluded.checksums, attributes = excluded.attributes,
                     tags = excluded.tags, encryption = null, tags_changed = null, retention_changed = null,
                     legal_hold_changed = null, origin = null
+                returning metadata_size(key, attributes, tags) as size
             ), counted as (
                 insert into usage_delta (
-                    bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed)
+                    bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed, snapshot_bytes,
+                    metadata_bytes, history_metadata_bytes)
                 select b.bucket_id, count(*) filter (where present_size = 0), count(*) filter (where present_size = 0),
-                    sum(size - present_size), 0, sum(present_size), max(since), count(*) filter (where present_size > 0)
+                    sum(size - present_size), 0, sum(present_size), max(since), count(*) filter (where present_size > 0),
+                    coalesce(sum(present_size) filter (where held), 0),
+                    (select sum(stored.size) from stored)
+                        - coalesce(sum(metadata_size(new.present)) filter (where not held), 0),
+                    coalesce(sum(metadata_size(new.present)) filter (where not held), 0)
                 from new having count(*) > 0
             )
             select place, modified from new

@@ -23,6 +23,7 @@ declare
     versioning smallint;
     layered boolean;
     branch boolean;
+    over_quota boolean;
     cut timestamptz;
     changed timestamptz;
     -- Lifecycles, unlike clients, state a time with milliseconds.
@@ -33,13 +34,18 @@ declare
     heir object_version;
 begin
     perform lock_key(p_bucket, p_key);
-    select b.versioning, b.layered, b.base_id is not null, b.cut into versioning, layered, branch, cut
+    select b.versioning, b.layered, b.base_id is not null, b.cut, b.metadata_over_quota
+    into versioning, layered, branch, cut, over_quota
     from bucket b where b.bucket_id = p_bucket and not b.closed;
     if not found then
         outcome := 'NO_SUCH_BUCKET';
         return;
     elsif layered and p_in_batch then
         outcome := 'BUSY';
+        return;
+    elsif branch and over_quota and (find_version(p_bucket, p_key, null)).key is null then
+        -- The deletion of an inherited object only adds rows.
+        outcome := 'QUOTA_EXCEEDED';
         return;
     elsif layered then
         perform settle_key(p_bucket, p_key);
@@ -82,10 +88,10 @@ begin
         end if;
     end if;
     -- These deletions only add a row, and clients can repeat them without limit.
-    if current_setting('anvil.disk_full', true) = 'on' and versioned and p_event then
+    if (over_quota or current_setting('anvil.disk_full', true) = 'on') and versioned and p_event then
         if p_version is null and coalesce(present.delete_marker, true)
                 or p_version is not null and gone.key is null and remembers_deletions(p_bucket) then
-            outcome := 'STORAGE_FULL';
+            outcome := case when over_quota then 'QUOTA_EXCEEDED' else 'STORAGE_FULL' end;
             return;
         end if;
     end if;
@@ -164,7 +170,7 @@ begin
         -(not gone.delete_marker)::integer,
         -gone.size,
         0,
-        gone.size,
+        -metadata_size(gone),
         changed,
         (by_client and not gone.delete_marker)::integer);
 end $$;
@@ -189,6 +195,7 @@ declare
     done integer[] := '{}';
     b bucket;
     batch_time timestamptz;
+    last_held timestamptz;
 begin
     if alone then
         perform lock_key(p_buckets[1], p_keys[1]);
@@ -202,6 +209,7 @@ begin
         where bucket_id = any (p_buckets) and versioning = 0 and notifications is null and not layered and not closed
     loop
         batch_time := next_time(b.cut, null);
+        last_held := case when b.cut > '-infinity' then last_held_time(b.bucket_id, 'infinity') else b.cut end;
         for place in
             with gone as (
                 delete from object_version o
@@ -213,14 +221,21 @@ begin
                                 p_versions[i], p_if_match[i], p_if_unmodified_since[i], p_if_size[i],
                                 p_originals[i]) = 0))
                 returning o::object_version as version, o.key, o.size,
-                    greatest(batch_time, o.since + interval '1 microsecond') as until
+                    greatest(batch_time, o.since + interval '1 microsecond') as until,
+                    coalesce(o.since, o.modified) <= last_held as held
             ), kept as (
-                insert into object_history (bucket_id, since, until, key, version)
-                select b.bucket_id, since_of(version), until, key, version from gone
+                insert into object_history (bucket_id, since, until, held_at, key, version)
+                select b.bucket_id, since_of(version), until, case when held then last_held else '-infinity' end, key,
+                    version
+                from gone
             ), counted as (
                 insert into usage_delta (
-                    bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed)
-                select b.bucket_id, -count(*), -count(*), -sum(size), 0, sum(size), max(until), count(*)
+                    bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed, snapshot_bytes,
+                    metadata_bytes, history_metadata_bytes)
+                select b.bucket_id, -count(*), -count(*), -sum(size), 0, sum(size), max(until), count(*),
+                    coalesce(sum(size) filter (where held), 0),
+                    -coalesce(sum(metadata_size(version)) filter (where not held), 0),
+                    coalesce(sum(metadata_size(version)) filter (where not held), 0)
                 from gone having count(*) > 0
             )
             select array_position(p_keys, key) from gone

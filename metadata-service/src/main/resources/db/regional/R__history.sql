@@ -25,14 +25,22 @@ begin
     return new_cut;
 end $$;
 
+create or replace function insert_history(p_version object_version, p_until timestamptz) returns void
+language plpgsql as $$
+declare
+    held timestamptz := holding_time(p_version, p_until);
+begin
+    insert into object_history (bucket_id, since, until, held_at, key, version)
+    values (p_version.bucket_id, since_of(p_version), p_until, held, p_version.key, p_version);
+    perform note_history(p_version.bucket_id, held > '-infinity', p_version.size, metadata_size(p_version));
+end $$;
+
 -- Keeps a row that is deleted or overwritten. Its references to blobs now belong to the history. The caller records
--- the usage.
+-- that the row has left object_version.
 create or replace function add_to_history(p_version object_version, p_until timestamptz) returns void
 language plpgsql as $$
 begin
-    insert into object_history (bucket_id, since, until, key, version)
-    values (p_version.bucket_id, since_of(p_version), p_until, p_version.key, p_version);
-    perform remember_commit(p_version);
+    perform insert_history(p_version, p_until), remember_commit(p_version);
 end $$;
 
 -- Adds a reference to each blob. If one has died since the caller read the row that names it, the transaction has to
@@ -77,9 +85,8 @@ declare
     changed timestamptz := next_time((select cut from bucket where bucket_id = p_stored.bucket_id), p_stored.since);
     former object_version := clone_version(p_stored, p_stored.bucket_id);
 begin
-    insert into object_history (bucket_id, since, until, key, version)
-    values (former.bucket_id, since_of(former), changed, former.key, former);
-    perform take_references(blobs_of(former)), note_usage(p_stored.bucket_id, 0, 0, 0, 0, p_stored.size, changed);
+    perform insert_history(former, changed), take_references(blobs_of(former)),
+        note_usage(p_stored.bucket_id, 0, 0, 0, 0, 0, changed);
     return changed;
 end $$;
 
@@ -98,39 +105,24 @@ begin
     return (select coalesce(sum(length), 0) from blob where blob_id = any (blobs) and state = 2);
 end $$;
 
--- The times whose state is needed: by snapshots, by branches, for the next merge, and by changes that are prepared.
--- They are added under the exclusive lock of the bucket.
-create or replace function held_times(p_bucket uuid) returns timestamptz[]
-language plpgsql stable as $$
-begin
-    return array(
-        select at from snapshot where bucket_id = p_bucket
-        union select base_at from bucket where base_id = p_bucket
-        union select merged_at from bucket where bucket_id = p_bucket and merged_at is not null
-        union select cut from bucket_change where bucket_id = p_bucket and state = 'PREPARING'
-        union select source_at from bucket_change
-            where source_id = p_bucket and state = 'PREPARING' and kind <> 'UNDELETE');
-end $$;
+drop function if exists held_times(uuid);
 
 -- A time that still holds rows although it is no longer needed; null if there is none.
 create or replace function released_time(p_bucket uuid) returns timestamptz
 language plpgsql stable as $$
 declare
     held timestamptz := '-infinity';
-    needed timestamptz[];
 begin
     loop
         select held_at into held from object_history
         where bucket_id = p_bucket and held_at > held order by held_at limit 1;
-        exit when not found;
-        needed := coalesce(needed, held_times(p_bucket));
-        exit when held <> all (needed);
+        exit when not found or held <> last_held_time(p_bucket, held + interval '1 microsecond');
     end loop;
     return held;
 end $$;
 
 -- Up to p_limit buckets with a history after p_after, by id. `oldest` is the time at which their oldest row left that
--- is not known to be held. `due` tells whether expire_history has anything to do with p_before.
+-- is not known to be held. `due` tells whether review_holds, or expire_history with `before`, has anything to do.
 create or replace function buckets_with_history(p_after uuid, p_limit integer, p_default_retention interval)
 returns table (bucket_id uuid, oldest timestamptz, before timestamptz, due boolean) language plpgsql stable
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
@@ -142,63 +134,63 @@ begin
         from object_history h where h.bucket_id > p_after order by h.bucket_id, h.held_at, h.until limit 1;
         exit when not found;
         p_after := bucket_id;
-        select coalesce(b.history_retention, p_default_retention) into retention
+        select least(coalesce(b.history_retention, p_default_retention), b.max_history) into retention
         from bucket b where b.bucket_id = p_after;
         before := case when retention > '0' then now() - retention end;
-        due := oldest <= coalesce(before, 'infinity') or released_time(p_after) is not null;
+        due := oldest <= coalesce(before, 'infinity') or released_time(p_after) is not null
+            or exists (select from hold_search s where s.bucket_id = p_after);
         return next;
     end loop;
 end $$;
 
--- Examines up to p_limit of the oldest rows that left until p_before (null: any), or of those that a released time
--- held. Rows that are still needed are marked, so that they are not read again; the others are deleted.
-create or replace function expire_history(
+-- Deletes rows of the history for good. Returns the size of the blobs that died.
+create or replace function delete_history(p_bucket uuid, p_rows tid[], p_held boolean, p_reclaim_delay interval)
+returns bigint language plpgsql as $$
+declare
+    gone object_version[];
+begin
+    with deleted as (delete from object_history where ctid = any (p_rows) returning version)
+    select array_agg(version) into gone from deleted;
+    perform note_history(p_bucket, p_held, -sum(v.size)::bigint, -sum(metadata_size(v))::bigint)
+    from unnest(gone) as v having count(*) > 0;
+    return release_versions(gone, p_reclaim_delay);
+end $$;
+
+-- Deletes up to p_limit of the oldest rows that left until p_before (null: any). A row that is held but was not marked
+-- yet is marked instead. `bytes` and `metadata_bytes` are those of all examined rows, `freed_bytes` those of dead blobs.
+drop function if exists expire_history(uuid, timestamptz, integer, interval);
+create function expire_history(
     p_bucket uuid, p_before timestamptz, p_limit integer, p_reclaim_delay interval,
-    out examined integer, out freed_bytes bigint
+    out examined integer, out freed_bytes bigint, out bytes bigint, out metadata_bytes bigint
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
     most_parts constant integer := 10000;
-    needed timestamptz[];
-    released timestamptz;
     page tid[];
-    page_bytes bigint;
+    oldest timestamptz;
     newest timestamptz;
-    held_bytes bigint := 0;
-    gone object_version[];
 begin
     perform lock_history(p_bucket), lock_bucket(p_bucket);
-    needed := held_times(p_bucket);
-    released := released_time(p_bucket);
-    select array_agg(row_id), count(*), sum(size), max(until) into page, examined, page_bytes, newest
+    select array_agg(row_id), count(*), sum(size), sum(metadata), min(since), max(until)
+    into page, examined, bytes, metadata_bytes, oldest, newest
     from (
         select *, sum(parts) over (order by until rows unbounded preceding) - parts as parts_before
         from (
-            select ctid as row_id, until, (version).size, (version).part_count as parts from object_history
-            where bucket_id = p_bucket and held_at = coalesce(released, '-infinity')
-                and until <= coalesce(case when released is null then p_before end, 'infinity')
-            order by until limit p_limit) as oldest) as counted
+            select ctid as row_id, since, until, (version).size, metadata_size(version) as metadata,
+                (version).part_count as parts
+            from object_history
+            where bucket_id = p_bucket and held_at = '-infinity' and until <= coalesce(p_before, 'infinity')
+            order by until limit p_limit) as expired) as counted
     where parts_before < most_parts;
     freed_bytes := 0;
     if examined = 0 then
         return;
     end if;
-    if cardinality(needed) > 0 then
-        with kept as (
-            update object_history h set
-                held_at = (select max(t) from unnest(needed) as t where t >= h.since and t < h.until)
-            where h.ctid = any (page) and exists (select from unnest(needed) as t where t >= h.since and t < h.until)
-            returning (h.version).size)
-        select coalesce(sum(size), 0) into held_bytes from kept;
+    if last_held_time(p_bucket, newest) >= oldest then
+        perform update_holds(p_bucket, page);
     end if;
     -- The rows that were updated have another ctid.
-    with deleted as (delete from object_history where ctid = any (page) returning version)
-    select array_agg(version) into gone from deleted;
-    freed_bytes := release_versions(gone, p_reclaim_delay);
+    freed_bytes := delete_history(p_bucket, page, false, p_reclaim_delay);
     update bucket set history_from = newest where bucket_id = p_bucket and history_from < newest;
-    insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes)
-    values (
-        p_bucket, 0, 0, 0, 0, held_bytes - page_bytes,
-        held_bytes - case when released is null then 0 else page_bytes end);
 end $$;
 
 -- Deletes up to p_limit rows of a discarded bucket. Returns false if no such bucket is left.
@@ -228,6 +220,7 @@ begin
     if gone is null and not found then
         delete from discarded_bucket where bucket_id = discarded;
         delete from bucket_usage where bucket_id = discarded;
+        delete from hold_search where bucket_id = discarded;
     end if;
     return true;
 end $$;
@@ -423,11 +416,9 @@ begin
             if needs_markers then
                 insert into object_history (bucket_id, since, until, held_at, key, version)
                 values (member, h.since, h.until, h.held_at, p_key, purge_marker_for(h.version));
+                perform note_history(member, h.held_at > '-infinity', 0, metadata_size(p_key, null, null));
             end if;
-            insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes)
-            values (
-                member, 0, 0, 0, 0, -(h.version).size,
-                case when h.held_at = '-infinity' then 0 else -(h.version).size end);
+            perform note_history(member, h.held_at > '-infinity', -(h.version).size, -metadata_size(h.version));
         end loop;
         for v in
             delete from object_version o
@@ -444,6 +435,7 @@ begin
             gone := gone || v;
             if needs_markers then
                 insert into object_version select * from purge_marker_for(v);
+                perform note_usage(member, 0, 0, 0, 0, metadata_size(p_key, null, null));
             end if;
             if member = any (family) then
                 perform note_purged_version(v);
@@ -482,7 +474,7 @@ language plpgsql as $$
 begin
     perform remember_commit(p_gone), add_event(p_gone, true), note_deleted_version(p_gone), note_usage(
         p_gone.bucket_id, -(p_gone.latest and not p_gone.delete_marker)::integer, -(not p_gone.delete_marker)::integer,
-        -p_gone.size, 0);
+        -p_gone.size, 0, -metadata_size(p_gone));
 end $$;
 
 -- Marks the buckets in which clients have deleted or overwritten unusually many objects in the last hour: at five

@@ -19,6 +19,7 @@ begin
     values (
         p_bucket, p_upload, p_key, initiated, p_initiated_by, p_attributes, p_tags, p_checksum_algorithm,
         p_checksum_full_object, p_extras);
+    perform note_usage(p_bucket, 0, 0, 0, 0, metadata_size(p_key, p_attributes, p_tags));
 end $$;
 
 drop function if exists commit_part(
@@ -82,7 +83,8 @@ begin
     if p_repair then
         insert into outbox (type, subject, due) values (task_type('REPAIR_BLOB'), p_blob::text, clock_timestamp());
     end if;
-    perform note_usage(p_bucket, 0, 0, 0, p_size - coalesce(replaced.size, 0));
+    perform note_usage(
+        p_bucket, 0, 0, 0, p_size - coalesce(replaced.size, 0), row_size() * (replaced.size is null)::integer);
     outcome := 'OK';
 end $$;
 
@@ -130,6 +132,7 @@ declare
     unused uuid[];
     extras jsonb;
     pending bigint;
+    metadata bigint;
 begin
     select b.versioning into versioning from bucket b where b.bucket_id = p_bucket;
     perform settle_key(p_bucket, p_key);
@@ -150,8 +153,8 @@ begin
         return;
     end if;
     select coalesce(array_agg(p.blob_id) filter (where p.blob_id is not null and p.part_number <> all (p_parts)), '{}'),
-        coalesce(sum(p.size), 0)
-    into unused, pending
+        coalesce(sum(p.size), 0), count(*) * row_size() + metadata_size(fresh.key, fresh.attributes, fresh.tags)
+    into unused, pending, metadata
     from upload_part p where p.bucket_id = p_bucket and p.upload_id = p_upload;
     insert into version_part (bucket_id, commit_id, part_number, start, size, blob_id, etag, checksums)
     select p_bucket, p_commit, p.part_number,
@@ -176,7 +179,7 @@ begin
         completed = fresh.modified, completed_version_id = fresh.version_id, completed_size = p_size,
         completed_etag = p_etag, completed_checksums = p_checksums
     where u.bucket_id = p_bucket and u.upload_id = p_upload;
-    perform note_usage(p_bucket, 0, 0, 0, -pending);
+    perform note_usage(p_bucket, 0, 0, 0, -pending, -metadata);
     version_id := fresh.version_id;
     modified := fresh.modified;
 end $$;
@@ -202,12 +205,15 @@ language plpgsql as $$
 declare
     blobs uuid[];
     pending bigint;
+    metadata bigint;
 begin
-    select coalesce(array_agg(blob_id) filter (where blob_id is not null), '{}'), coalesce(sum(size), 0)
-    into blobs, pending
+    select coalesce(array_agg(blob_id) filter (where blob_id is not null), '{}'), coalesce(sum(size), 0),
+        count(*) * row_size()
+    into blobs, pending, metadata
     from upload_part where bucket_id = p_bucket and upload_id = p_upload;
     delete from upload_part where bucket_id = p_bucket and upload_id = p_upload;
-    delete from upload where bucket_id = p_bucket and upload_id = p_upload;
+    delete from upload where bucket_id = p_bucket and upload_id = p_upload
+    returning metadata + metadata_size(key, attributes, tags) into metadata;
     perform change_references('{}', blobs, p_reclaim_delay);
-    perform note_usage(p_bucket, 0, 0, 0, -pending);
+    perform note_usage(p_bucket, 0, 0, 0, -pending, -metadata);
 end $$;

@@ -79,7 +79,9 @@ language plpgsql as $$
 begin
     -- Locks protect a version and are no part of its state.
     if not is_same_state(p_stored, p_changed) then
+        perform require_room_for_metadata(p_stored.bucket_id);
         p_changed.since := keep_former_settings(p_stored);
+        perform note_usage(p_stored.bucket_id, 0, 0, 0, 0, metadata_size(p_changed) - metadata_size(p_stored));
     end if;
     if p_changed.latest then
         update object_version set

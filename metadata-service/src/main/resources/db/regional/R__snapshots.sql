@@ -84,6 +84,10 @@ begin
         update snapshot_schedule set due = date_bin(every, now(), '2001-01-01 00:00:00+00') + every
         where bucket_id = scheduled and due <= now() returning keep, locked)
     select now() + max(keep), now() + max(keep) filter (where locked) into expires, locked_until from taken;
+    if locked_until is not null then
+        select nullif(least(locked_until, now() + max_lock), now()) into locked_until
+        from bucket where bucket_id = scheduled;
+    end if;
     if expires is not null then
         begin
             perform create_snapshot(
@@ -95,11 +99,16 @@ begin
     end if;
 end $$;
 
--- A bucket that nothing refers to, for objects that are to become visible together.
-create or replace function create_staging_bucket(p_bucket uuid) returns void language sql
+drop function if exists create_staging_bucket(uuid);
+
+-- A bucket without a name, for objects that are to become visible together in p_target, for which they count. It is
+-- deleted when its lease ends.
+create or replace function create_staging_bucket(
+    p_bucket uuid, p_target uuid default null, p_lease interval default '1 day'
+) returns void language sql
 as $$
-    insert into bucket (bucket_id, versioning, history_retention, expires)
-    values (p_bucket, 0, '0', now() + interval '1 day')
+    insert into bucket (bucket_id, versioning, history_retention, expires, target_id)
+    values (p_bucket, 0, '0', now() + p_lease, p_target)
 $$;
 
 -- The branch expires soon, unless the caller confirms it after the global database has stored its name.
@@ -120,6 +129,10 @@ begin
     select p_branch, 0, b.history_retention, b.cut, b.cut, p_base, least(resolve_time(p_base, p_at), b.cut),
         now() + interval '10 minutes'
     from bucket b where b.bucket_id = p_base;
+    -- The rows of a snapshot, whose name begins with a letter, are marked already.
+    if p_at collate "C" < 'a' then
+        perform start_hold_search(p_base);
+    end if;
 end $$;
 
 -- Refuses the deletion of a bucket that others depend on. The caller holds its exclusive lock.

@@ -1,15 +1,16 @@
 drop function if exists note_usage(uuid, bigint, bigint, bigint, bigint);
+drop function if exists note_usage(uuid, bigint, bigint, bigint, bigint, bigint, timestamptz, integer);
 
--- Records a change of a bucket's usage. The parameters are the columns of usage_delta.
+-- Records a change of a bucket's usage. The parameters are columns of usage_delta; note_history writes the others.
 create or replace function note_usage(
     p_bucket uuid, p_objects bigint, p_versions bigint, p_bytes bigint, p_pending_bytes bigint,
-    p_history_bytes bigint default 0, p_changed timestamptz default null, p_removed integer default 0
+    p_metadata_bytes bigint default 0, p_changed timestamptz default null, p_removed integer default 0
 ) returns void language plpgsql as $$
 begin
-    if (p_objects, p_versions, p_bytes, p_pending_bytes, p_history_bytes) <> (0, 0, 0, 0, 0)
+    if (p_objects, p_versions, p_bytes, p_pending_bytes, p_metadata_bytes) <> (0, 0, 0, 0, 0)
             or p_changed is not null then
-        insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed)
-        values (p_bucket, p_objects, p_versions, p_bytes, p_pending_bytes, p_history_bytes, p_changed, p_removed);
+        insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, metadata_bytes, changed, removed)
+        values (p_bucket, p_objects, p_versions, p_bytes, p_pending_bytes, p_metadata_bytes, p_changed, p_removed);
     end if;
 end $$;
 
@@ -25,15 +26,16 @@ begin
         where ctid = any (array(select ctid from usage_delta limit p_limit for update skip locked))
         returning *
     ), counted as (
-        -- Staged rows and discarded buckets have no usage.
+        -- Discarded buckets have no usage, and that of staged rows is in bucket_change.
         select * from taken where bucket_id in (
             select bucket_id from bucket
             where bucket_id = any (array(select distinct bucket_id from taken)) and not discarded)
     ), added as (
         insert into bucket_usage as u (
-            bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes, changed)
+            bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes, metadata_bytes,
+            history_metadata_bytes, changed)
         select bucket_id, sum(objects), sum(versions), sum(bytes), sum(pending_bytes), sum(history_bytes),
-            sum(snapshot_bytes), max(changed)
+            sum(snapshot_bytes), sum(metadata_bytes), sum(history_metadata_bytes), max(changed)
         from counted group by bucket_id order by bucket_id
         on conflict (bucket_id) do update set
             objects = u.objects + excluded.objects,
@@ -42,6 +44,8 @@ begin
             pending_bytes = u.pending_bytes + excluded.pending_bytes,
             history_bytes = u.history_bytes + excluded.history_bytes,
             snapshot_bytes = u.snapshot_bytes + excluded.snapshot_bytes,
+            metadata_bytes = u.metadata_bytes + excluded.metadata_bytes,
+            history_metadata_bytes = u.history_metadata_bytes + excluded.history_metadata_bytes,
             changed = greatest(u.changed, excluded.changed)
     ), removals as (
         insert into removal_count as r

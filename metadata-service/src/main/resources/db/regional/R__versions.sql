@@ -451,7 +451,7 @@ begin
         (not p_fresh.delete_marker)::integer - coalesce((not replaced.delete_marker)::integer, 0),
         p_fresh.size - coalesce(replaced.size, 0),
         0,
-        coalesce(replaced.size, 0),
+        metadata_size(p_fresh) - metadata_size(replaced),
         p_fresh.since,
         (p_fresh.latest and is_object(p_current) and not staged)::integer);
     if p_versioning = 1 and not replica then

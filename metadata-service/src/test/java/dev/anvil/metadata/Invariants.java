@@ -77,6 +77,28 @@ public final class Invariants {
                     or coalesce(counted.versions, 0) <> coalesce(present.versions, 0)
                     or coalesce(counted.bytes, 0) <> coalesce(present.bytes, 0)
                     or coalesce(counted.pending, 0) <> coalesce(pending.pending, 0))""");
+        VIOLATIONS.put("the counted metadata is that of all rows", """
+                with stored (bucket_id, droppable, size) as (
+                    select bucket_id, droppable, 1024 * (1 + part_count) + octet_length(concat(key, attributes, tags))
+                    from (
+                        select *, false as droppable from object_version
+                        union all select (version).*, held_at = '-infinity' from object_history) as v
+                    union all
+                    select bucket_id, false, 1024 + octet_length(concat(key, attributes, tags))
+                    from upload where completed is null
+                    union all select bucket_id, false, 1024 from upload_part
+                ), counted as (
+                    select bucket_id, metadata_bytes, history_metadata_bytes from usage_delta
+                    union all select bucket_id, metadata_bytes, history_metadata_bytes from bucket_usage
+                    union all select change_id, metadata_bytes, 0 from bucket_change)
+                select bucket_id, droppable, sum(size) from (
+                    table stored
+                    union all select bucket_id, false, -metadata_bytes from counted
+                    union all select bucket_id, true, -history_metadata_bytes from counted) as difference
+                where bucket_id in (
+                    select bucket_id from bucket where not discarded
+                    union all select change_id from bucket_change where state = 'PREPARING')
+                group by bucket_id, droppable having sum(size) <> 0""");
         VIOLATIONS.put("every row belongs to a bucket, a running change, or a discarded bucket", """
                 select * from object_version where bucket_id not in (
                     select bucket_id from bucket where not closed
@@ -85,6 +107,26 @@ public final class Invariants {
     }
 
     private Invariants() {}
+
+    /**
+     * Checks by reading every snapshot and base of a branch that exactly the rows that they show are counted for them.
+     */
+    public static void holdsAreExact(JdbcClient regional) {
+        assertThat(regional.sql("""
+                with held as (
+                    select bucket_id, at from snapshot
+                    union select base_id, base_at from bucket
+                    union select bucket_id, merged_at from bucket)
+                select h.*, t.at from object_history h
+                join held t on t.bucket_id = h.bucket_id and t.at >= h.since and t.at < h.until
+                cross join lateral (
+                    select (version_in(layers_of(t.bucket_id, t.at), h.key)).commit_id = (h.version).commit_id as shown
+                ) as state
+                where shown and h.held_at = '-infinity' and h.bucket_id not in (select bucket_id from hold_search)
+                    or not shown and h.held_at = t.at""").query().listOfRows())
+                .as("rows that are shown but not held, or held but not shown")
+                .isEmpty();
+    }
 
     /** Also checks that the outbox has a reclaim task for every dead blob. In these tests no relay removes them. */
     public static void hold(RegionalCatalogue catalogue) {

@@ -2,6 +2,7 @@ package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import dev.anvil.cli.AnvilCli;
@@ -120,6 +121,38 @@ class HistoryCommandsIT {
 
     private JsonObject history(String bucket) {
         return Json.parseObject(anvil("bucket history --json", bucket));
+    }
+
+    @Test
+    void theUsageExplainsWhyASnapshotFillsTheQuota() {
+        create("quota-held", Map.of("a", "x".repeat(9 << 10)));
+        anvil("bucket snapshot create quota-held kept");
+        delete("quota-held", "a");
+        anvil("admin buckets update --name quota-held --quota-bytes 12KiB");
+
+        assertThatThrownBy(() -> put("quota-held", "b", "x".repeat(9 << 10)))
+                .hasMessageContaining("Snapshots and branches use 9216");
+        assertThat(anvil("admin buckets show --name quota-held")).containsPattern("snapshots and branches 9\\S* KiB");
+
+        anvil("bucket snapshot delete quota-held kept");
+        await().ignoreExceptionsInstanceOf(S3Exception.class)
+                .untilAsserted(() -> put("quota-held", "b", "x".repeat(9 << 10)));
+    }
+
+    @Test
+    void operatorsSetAndRemoveTheLimitsOfATenant() {
+        anvil("admin tenants create --name short-lived");
+        anvil("admin tenants update --name short-lived --max-history 7d --max-lock 90d");
+
+        assertThat(refused("admin tenants update --name short-lived --max-history 1d --max-lock 500y"))
+                .contains("100 years");
+        assertThat(refused("admin tenants update --name short-lived --max-history soon"))
+                .contains("not a duration");
+        assertThat(anvil("admin tenants update --name short-lived --max-lock unlimited"))
+                .contains("history: 7d, locks: unlimited");
+        assertThat(anvil("admin tenants show --name short-lived --json")).contains("retentionLimits", "bytesForQuota");
+        assertThat(anvil("admin usage --tenant short-lived")).contains("with deleted buckets");
+        anvil("admin tenants delete --name short-lived");
     }
 
     @Test

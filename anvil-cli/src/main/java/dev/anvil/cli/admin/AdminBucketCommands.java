@@ -85,7 +85,7 @@ final class AdminBucketCommands {
         return "bucket    " + bucket.name()
                 + "\ntenant    " + bucket.tenant()
                 + "\nregion    " + bucket.region()
-                + "\nquota     " + bucket.quota()
+                + "\nquota     " + bucket.quota() + "\nused      " + ShowUsageCommand.explain(usage)
                 + "\nholds     " + usage.objects() + " objects, " + usage.versions() + " versions, "
                 + new HumanReadableBytes(usage.bytes()) + ", incomplete uploads of "
                 + new HumanReadableBytes(usage.pendingBytes())

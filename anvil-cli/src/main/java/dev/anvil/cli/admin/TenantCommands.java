@@ -4,6 +4,7 @@ import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.client.RetentionLimitsUpdate;
 import dev.anvil.client.TenantInfo;
 import dev.anvil.client.UsageInfo;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,8 @@ final class TenantCommands {
                             + "\ne-mail        " + tenant.email()
                             + "\naccount id    " + tenant.accountId()
                             + "\ncanonical id  " + tenant.canonicalId()
-                            + "\nquota         " + tenant.quota()
+                            + "\nquota         " + tenant.quota() + "\nused of it    " + ShowUsageCommand.explain(usage)
+                            + "\nlimits        " + tenant.retentionLimits()
                             + "\nholds         " + usage.objects() + " objects, " + usage.versions() + " versions, "
                             + new HumanReadableBytes(usage.bytes())
                             + "\ncreated       " + tenant.created();
@@ -78,12 +80,25 @@ final class TenantCommands {
 
     @Command(
             name = "update",
-            description = "Change the display name, e-mail address or quota of a tenant.",
+            description = "Change the display name, e-mail address, quota or limits of a tenant.",
             mixinStandardHelpOptions = true)
     int update(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
             @Mixin QuotaOptions quota,
+            @Option(
+                            names = "--max-history",
+                            paramLabel = "DURATION",
+                            description = "The longest retention of the history of its buckets: 7d, 0s, or unlimited."
+                                    + " Older history is deleted.")
+                    @Nullable
+                    String maxHistory,
+            @Option(
+                            names = "--max-lock",
+                            paramLabel = "DURATION",
+                            description = "The longest new lock of a snapshot or an object: 90d, 0s, or unlimited.")
+                    @Nullable
+                    String maxLock,
             @Option(
                             names = "--display-name",
                             paramLabel = "TEXT",
@@ -93,19 +108,25 @@ final class TenantCommands {
             @Option(names = "--email", paramLabel = "ADDRESS", description = "Its e-mail address.") @Nullable
                     String email) {
         String tenantName = name.value();
-        if (displayName == null && email == null && !quota.isPresent()) {
-            throw new ClientFailure(
-                    "nothing to change: give --display-name, --email, --quota-bytes or --quota-objects");
+        RetentionLimitsUpdate limits;
+        try {
+            limits = RetentionLimitsUpdate.parse(maxHistory, maxLock);
+        } catch (IllegalArgumentException e) {
+            throw new ClientFailure(String.valueOf(e.getMessage()), e);
+        }
+        if (displayName == null && email == null && !quota.isPresent() && limits.equals(RetentionLimitsUpdate.NONE)) {
+            throw new ClientFailure("nothing to change: give --display-name, --email, --quota-bytes, --quota-objects,"
+                    + " --max-history or --max-lock");
         }
         return admin.run(
-                server -> server.updateTenant(tenantName, displayName, email, quota.toUpdate()),
+                server -> server.updateTenant(tenantName, displayName, email, quota.toUpdate(), limits),
                 tenant -> "tenant " + tenant.name() + ": " + tenant.displayName() + ", " + tenant.email() + ", quota "
-                        + tenant.quota());
+                        + tenant.quota() + ", " + tenant.retentionLimits());
     }
 
     @Command(
             name = "delete",
-            description = "Delete a tenant that owns no buckets, with its apps.",
+            description = "Delete a tenant that owns no buckets, with its apps and the history of its deleted buckets.",
             mixinStandardHelpOptions = true)
     int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String tenant = name.value();

@@ -113,7 +113,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
             }
         }
         return table.row("size of the history", new HumanReadableBytes(state.historyBytes()))
-                .row("  only for snapshots and branches", new HumanReadableBytes(state.snapshotBytes()))
+                .row("  kept for snapshots and branches", new HumanReadableBytes(state.snapshotBytes()))
                 .row("snapshot schedule", SnapshotSchedule.format(state.schedules()))
                 .render();
     }

@@ -19,6 +19,7 @@ import dev.anvil.metadata.v1.ListTenantsRequest;
 import dev.anvil.metadata.v1.ListTenantsResponse;
 import dev.anvil.metadata.v1.Policy;
 import dev.anvil.metadata.v1.QuotaChange;
+import dev.anvil.metadata.v1.RetentionLimits;
 import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.metadata.v1.UpdateAppRequest;
 import dev.anvil.metadata.v1.UpdateTenantRequest;
@@ -82,7 +83,9 @@ class AdminCommandsIT {
 
     @Test
     void anUpdateSendsOnlyTheGivenOptions() {
-        assertThat(run("tenants update acme --quota-bytes 2KiB --quota-objects none"))
+        assertThat(
+                        run(
+                                "tenants update acme --quota-bytes 2KiB --quota-objects none --max-history 2h --max-lock unlimited"))
                 .isZero();
         assertThat(run("apps update web --tenant acme --disable")).isZero();
 
@@ -92,6 +95,9 @@ class AdminCommandsIT {
                                 .setName("acme")
                                 .setQuota(
                                         QuotaChange.newBuilder().setBytes(2_048).setObjects(-1))
+                                .setRetentionLimits(RetentionLimits.newBuilder()
+                                        .setHistorySeconds(7_200)
+                                        .setLockSeconds(-1))
                                 .build(),
                         UpdateAppRequest.newBuilder()
                                 .setTenant("acme")

@@ -3,6 +3,7 @@ package dev.anvil.console.admin;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.BucketDetail;
 import dev.anvil.client.QuotaUpdate;
+import dev.anvil.client.RetentionLimitsUpdate;
 import dev.anvil.client.SizeLimitParser;
 import dev.anvil.client.TenantInfo;
 import dev.anvil.console.bucket.SettingsOverview;
@@ -58,12 +59,23 @@ final class QuotaController {
             @PathVariable String tenant,
             @RequestParam(defaultValue = "") String size,
             @RequestParam(defaultValue = "") String objects,
+            @RequestParam(defaultValue = "unlimited") String maxHistory,
+            @RequestParam(defaultValue = "unlimited") String maxLock,
             ConsoleSession session,
             HttpServletResponse response) {
         TenantInfo _ = client.administration(session)
-                .updateTenant(tenant, null, null, new QuotaUpdate(limit(size), limit(objects)));
+                .updateTenant(
+                        tenant, null, null, new QuotaUpdate(limit(size), limit(objects)), limits(maxHistory, maxLock));
         FlashMessage.success(response, "Changed the quota");
         return "redirect:/access/tenants";
+    }
+
+    private static RetentionLimitsUpdate limits(String history, String lock) {
+        try {
+            return RetentionLimitsUpdate.parse(history, lock);
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(HttpStatus.BAD_REQUEST, "The limit is not valid", e.getMessage() + ".");
+        }
     }
 
     private static OptionalLong limit(String text) {

@@ -63,7 +63,10 @@ final class TenantsController {
 
     @GetMapping("/access/tenants/{name}/quota")
     String quota(@PathVariable String name, ConsoleSession session, Model model) {
-        model.addAttribute("quota", client.administration(session).tenant(name).quota());
+        TenantInfo tenant = client.administration(session).tenant(name);
+        model.addAttribute("quota", tenant.quota());
+        model.addAttribute("limits", tenant.retentionLimits());
+        model.addAttribute("usage", client.administration(session).tenantUsage(name));
         return "access/tenants :: quota";
     }
 

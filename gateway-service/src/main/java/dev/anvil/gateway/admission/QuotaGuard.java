@@ -17,15 +17,14 @@ import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
 /**
- * Refuses requests that would exceed a quota, before their body is read. The usage is queried only if a quota is set,
- * at most once a second, and estimated in between, so that uploads do not contend for a common row. A quota can be
- * exceeded by the uploads that are running at that moment, but not by more.
+ * Refuses uploads that would exceed a quota: by their declared length before the body is read, and by their real length
+ * before the commit. The usage is queried only if a quota is set, at most once a second, and estimated in between, so
+ * that uploads do not contend for a common row.
  */
 @Component
 public final class QuotaGuard {
     private static final Duration MAX_AGE = Duration.ofSeconds(1);
     private static final int MAX_ENTRIES = 5_000;
-    private static final Usage NOTHING = new Usage(0, 0);
 
     private final UsageSource source;
     private final Cache<BucketName, EstimatedUsage> buckets;
@@ -48,48 +47,36 @@ public final class QuotaGuard {
 
     /** Counts an upload towards the quotas of the bucket and its tenant, or throws if it would exceed one of them. */
     public void admit(Bucket bucket, long objects, long bytes) {
-        admit(bucket, objects, bytes, NOTHING);
+        check(bucket, (usage, quota) -> usage.admit(quota, objects, bytes));
     }
 
-    public Batch startBatch(Bucket bucket) {
-        return new Batch(bucket);
+    /** Throws if written content does not fit: its length was not declared, or other uploads have ended meanwhile. */
+    public void confirm(Bucket bucket, long bytes) {
+        check(bucket, (usage, quota) -> usage.confirm(quota, bytes));
     }
 
-    /** Objects that become visible together. The catalogue does not count them until then. Not thread-safe. */
-    public final class Batch {
-        private final Bucket bucket;
-        private Usage staged = NOTHING;
+    /** Adds an upload to the usage, or returns a description of the quota that it would exceed. */
+    private interface Addition {
+        Optional<String> addTo(EstimatedUsage usage, Quota quota);
+    }
 
-        private Batch(Bucket bucket) {
-            this.bucket = bucket;
+    private void check(Bucket bucket, Addition addition) {
+        if (bucket.quotas().equals(Bucket.Quotas.NONE)) {
+            return;
         }
-
-        /** Admits one more object. */
-        public void admit(long bytes) {
-            QuotaGuard.this.admit(bucket, 1, bytes, staged);
-            staged = new Usage(staged.objects() + 1, staged.bytes() + bytes);
-        }
-    }
-
-    private void admit(Bucket bucket, long objects, long bytes, Usage staged) {
-        admit(
+        check(
                 "bucket '" + bucket.name() + "'",
                 bucket.quotas().own(),
                 () -> buckets.get(bucket.name(), name -> new EstimatedUsage(source.ofBucket(name))),
-                objects,
-                bytes,
-                staged);
-        admit(
+                addition);
+        check(
                 "the tenant of the bucket",
                 bucket.quotas().ofTenant(),
                 () -> tenants.get(bucket.tenant(), tenant -> new EstimatedUsage(source.ofTenant(tenant))),
-                objects,
-                bytes,
-                staged);
+                addition);
     }
 
-    private static void admit(
-            String owner, Quota quota, Supplier<EstimatedUsage> usageSource, long objects, long bytes, Usage staged) {
+    private static void check(String owner, Quota quota, Supplier<EstimatedUsage> usageSource, Addition addition) {
         if (quota.equals(Quota.NONE)) {
             return;
         }
@@ -104,9 +91,9 @@ public final class QuotaGuard {
             // the commit will fail.
             return;
         }
-        usage.add(quota, objects, bytes, staged).ifPresent(reason -> {
+        addition.addTo(usage, quota).ifPresent(reason -> {
             throw RefusalReason.QUOTA_EXCEEDED.failure(owner + " would exceed its quota of " + reason
-                    + ": delete objects or snapshots, or ask an administrator for a larger quota");
+                    + ": delete objects, snapshots or branches, or ask an administrator for a larger quota");
         });
     }
 
@@ -115,24 +102,19 @@ public final class QuotaGuard {
         private final Usage queried;
         private long objects;
         private long bytes;
+        private long confirmedBytes;
 
         EstimatedUsage(Usage usage) {
             this.queried = usage;
             this.objects = usage.objects();
             this.bytes = usage.bytesForQuota();
+            this.confirmedBytes = bytes;
         }
 
-        /**
-         * Adds the upload to the usage, or returns a description of the quota that it would exceed.
-         *
-         * @param staged what the same request has stored so far, partly before the last query
-         */
-        synchronized Optional<String> add(Quota quota, long moreObjects, long moreBytes, Usage staged) {
-            objects = Math.max(objects, queried.objects() + staged.objects());
-            bytes = Math.max(bytes, queried.bytesForQuota() + staged.bytes());
+        synchronized Optional<String> admit(Quota quota, long moreObjects, long moreBytes) {
             Long maxBytes = quota.bytes();
-            if (maxBytes != null && bytes + moreBytes > maxBytes) {
-                return Optional.of(maxBytes + " bytes (used: " + bytes + ", requested: " + moreBytes + ")");
+            if (maxBytes != null && moreBytes > maxBytes - bytes) {
+                return Optional.of(describe(maxBytes, bytes, moreBytes));
             }
             Long maxObjects = quota.objects();
             if (maxObjects != null && objects + moreObjects > maxObjects) {
@@ -141,6 +123,21 @@ public final class QuotaGuard {
             objects += moreObjects;
             bytes += moreBytes;
             return Optional.empty();
+        }
+
+        synchronized Optional<String> confirm(Quota quota, long moreBytes) {
+            Long maxBytes = quota.bytes();
+            if (maxBytes != null && moreBytes > maxBytes - confirmedBytes) {
+                return Optional.of(describe(maxBytes, confirmedBytes, moreBytes));
+            }
+            confirmedBytes += moreBytes;
+            bytes = Math.max(bytes, confirmedBytes);
+            return Optional.empty();
+        }
+
+        private String describe(long maxBytes, long used, long requested) {
+            return maxBytes + " bytes (used: " + used + ", requested: " + requested + "). Snapshots and branches use "
+                    + queried.snapshotBytes() + " of these bytes, and metadata uses " + queried.metadataBytes();
         }
     }
 }

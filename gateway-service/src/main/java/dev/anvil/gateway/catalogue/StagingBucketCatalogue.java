@@ -7,8 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Buckets without a name, in which objects are collected that become visible in another bucket at once. */
 public interface StagingBucketCatalogue {
-    /** The catalogue deletes the bucket after a day if it is neither published nor deleted. */
-    BucketId create();
+    /**
+     * Its objects count towards the quotas of the target. The caller must publish or delete it. If that fails, or this
+     * process ends, the catalogue deletes it after some minutes.
+     */
+    BucketId create(BucketId target);
 
     /**
      * Returns when all objects are visible in the target.

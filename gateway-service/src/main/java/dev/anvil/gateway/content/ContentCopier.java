@@ -2,6 +2,7 @@ package dev.anvil.gateway.content;
 
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.body.BodyBufferPool;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.body.DigestingBodyStreamFactory;
@@ -30,8 +31,8 @@ public final class ContentCopier {
     }
 
     /** See {@link ContentWriter#commit}. */
-    public <T> T commit(UncommittedContent content, Supplier<T> commit) {
-        return writer.commit(content, commit);
+    public <T> T commit(Bucket bucket, UncommittedContent content, Supplier<T> commit) {
+        return writer.commit(bucket, content, commit);
     }
 
     /**

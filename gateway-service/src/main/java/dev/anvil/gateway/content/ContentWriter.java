@@ -3,6 +3,8 @@ package dev.anvil.gateway.content;
 import dev.anvil.blob.BlobWriter;
 import dev.anvil.blob.TooFewDrivesException;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.admission.QuotaGuard;
 import dev.anvil.gateway.body.BodyDigests;
 import dev.anvil.gateway.body.BodyStream;
 import dev.anvil.gateway.cluster.PlacementViewSource;
@@ -35,11 +37,13 @@ public final class ContentWriter {
     private final BlobWriter writer;
     private final PlacementViewSource views;
     private final InstantSource clock;
+    private final QuotaGuard quotas;
 
-    public ContentWriter(BlobWriter writer, PlacementViewSource views, InstantSource clock) {
+    public ContentWriter(BlobWriter writer, PlacementViewSource views, InstantSource clock, QuotaGuard quotas) {
         this.writer = writer;
         this.views = views;
         this.clock = clock;
+        this.quotas = quotas;
     }
 
     /** Writes the whole body and verifies its digests. The body is encrypted if {@code dataKey} is not null. */
@@ -73,18 +77,21 @@ public final class ContentWriter {
     }
 
     /**
-     * Sends the commit that makes written content visible. If the catalogue refuses it, the shards are deleted; if its
-     * outcome is unknown, they remain, because the catalogue may refer to them (docs/PROTOCOL.md, rules SILENT and
-     * REFUSED).
+     * Sends the commit that makes written content visible. If a quota of the bucket or the catalogue refuses it, the
+     * shards are deleted; if its outcome is unknown, they remain, because the catalogue may refer to them
+     * (docs/PROTOCOL.md, rules SILENT and REFUSED).
      *
      * @param commit throws a {@link ServiceFailure}, or an exception caused by one, if the content was not committed
      */
-    public <T> T commit(UncommittedContent content, Supplier<T> commit) {
+    public <T> T commit(Bucket bucket, UncommittedContent content, Supplier<T> commit) {
+        boolean sent = false;
         try {
+            quotas.confirm(bucket, content.size());
+            sent = true;
             return commit.get();
         } catch (RuntimeException e) {
             BlobLayout blob = content.blob();
-            if (blob != null && isRefusal(e)) {
+            if (blob != null && (!sent || isRefusal(e))) {
                 writer.discard(blob);
             }
             throw e;

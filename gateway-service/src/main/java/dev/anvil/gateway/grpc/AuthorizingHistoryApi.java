@@ -559,7 +559,7 @@ final class AuthorizingHistoryApi {
             options.addRestrictions(ChangeOptions.Restriction.NO_PUBLIC_ACLS);
         }
         BucketObjectLock.of(target)
-                .flatMap(lock -> lock.retention(clock.instant()))
+                .flatMap(lock -> lock.retention(target, clock.instant()))
                 .ifPresent(retention -> options.setRetainUntil(ProtoTimestamps.message(retention.until()))
                         .setComplianceMode(retention.mode() == RetentionMode.COMPLIANCE));
         return options.build();

@@ -39,7 +39,7 @@ final class BucketDefaultsForNewObjects {
     @Nullable
     Retention retention(Bucket bucket) {
         return BucketObjectLock.of(bucket)
-                .flatMap(lock -> lock.retention(clock.instant()))
+                .flatMap(lock -> lock.retention(bucket, clock.instant()))
                 .orElse(null);
     }
 

@@ -99,6 +99,7 @@ final class GrpcPutObjectHandler {
         }
         VersionId version = VersionId.create(clock.instant());
         CommittedVersion committed = writer.commit(
+                target.bucket(),
                 content,
                 () -> retry.call(
                         target.bucket(),
@@ -133,6 +134,7 @@ final class GrpcPutObjectHandler {
             content = writer.write(body, dataKey).toStoredContent(digests);
         }
         writer.commit(
+                target.bucket(),
                 content,
                 () -> retry.call(
                         target.bucket(),

@@ -16,12 +16,16 @@ import dev.anvil.metadata.v1.HistoryCatalogueGrpc;
 import dev.anvil.metadata.v1.PublishStagingBucketRequest;
 import dev.anvil.metadata.v1.StagingBucket;
 import dev.anvil.model.BucketId;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.failure.RefusalReason;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /** Accesses staging buckets through the metadata service. */
@@ -33,6 +37,12 @@ final class GrpcStagingBucketCatalogue implements StagingBucketCatalogue {
     /** Each call waits two seconds. */
     private static final int MAX_POLLS = 150;
 
+    /** A lease lasts five minutes. */
+    private static final Duration RENEWAL = Duration.ofMinutes(1);
+
+    /** One for each running extraction. */
+    private final Set<BucketId> leased = ConcurrentHashMap.newKeySet();
+
     private final HistoryCatalogueGrpc.HistoryCatalogueBlockingStub catalogue;
     private final HistoryServiceGrpc.HistoryServiceBlockingStub history;
 
@@ -42,14 +52,32 @@ final class GrpcStagingBucketCatalogue implements StagingBucketCatalogue {
     }
 
     @Override
-    public BucketId create() {
-        return IdBytesConverter.bucket(CatalogueCallExecutor.callWithRetries(
-                        () -> catalogue.createStagingBucket(CreateStagingBucketRequest.getDefaultInstance()))
-                .getBucketId());
+    public BucketId create(BucketId target) {
+        CreateStagingBucketRequest request = CreateStagingBucketRequest.newBuilder()
+                .setTargetBucketId(IdBytesConverter.of(target))
+                .build();
+        BucketId staging = IdBytesConverter.bucket(
+                CatalogueCallExecutor.callWithRetries(() -> catalogue.createStagingBucket(request))
+                        .getBucketId());
+        leased.add(staging);
+        return staging;
+    }
+
+    @Bean
+    BackgroundTask stagingLeases() {
+        return BackgroundTask.every(RENEWAL, "staging-leases", this::renewLeases);
+    }
+
+    void renewLeases() {
+        for (BucketId staging : leased) {
+            CatalogueCallExecutor.callWithRetries(() -> catalogue.renewStagingBucket(message(staging)));
+        }
     }
 
     @Override
     public void publish(BucketId staging, Bucket target, @Nullable Retention retention, String caller) {
+        // From now on the change keeps the bucket.
+        leased.remove(staging);
         BucketChange change = start(staging, target, retention, caller);
         GetChangeRequest progress = GetChangeRequest.newBuilder()
                 .setBucket(target.name().value())
@@ -88,9 +116,13 @@ final class GrpcStagingBucketCatalogue implements StagingBucketCatalogue {
 
     @Override
     public void delete(BucketId staging) {
-        StagingBucket request = StagingBucket.newBuilder()
+        leased.remove(staging);
+        CatalogueCallExecutor.callWithRetries(() -> catalogue.deleteStagingBucket(message(staging)));
+    }
+
+    private static StagingBucket message(BucketId staging) {
+        return StagingBucket.newBuilder()
                 .setBucketId(IdBytesConverter.of(staging))
                 .build();
-        CatalogueCallExecutor.callWithRetries(() -> catalogue.deleteStagingBucket(request));
     }
 }

@@ -41,6 +41,7 @@ final class GrpcUsageSource implements UsageSource {
                 usage.getObjects(),
                 usage.getBytes() + usage.getPendingBytes(),
                 usage.getHistoryBytes(),
-                usage.getSnapshotBytes());
+                usage.getSnapshotBytes(),
+                usage.getMetadataBytes());
     }
 }

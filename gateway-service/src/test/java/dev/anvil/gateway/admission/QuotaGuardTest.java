@@ -86,18 +86,23 @@ class QuotaGuardTest {
     }
 
     @Test
-    void batchCountsItsObjectsAlsoAfterTheNextQuery() {
-        source.usage = new Usage(1, 40);
-        for (Quota quota : new Quota[] {bytes(100), objects(4)}) {
-            QuotaGuard.Batch batch = guard.startBatch(bucket(Quota.NONE, quota));
-            batch.admit(20);
-            now.addAndGet(Duration.ofSeconds(2).toNanos());
-            batch.admit(20);
-            batch.admit(20);
-            now.addAndGet(Duration.ofSeconds(2).toNanos());
+    void slowUploadsCannotUseTheSameFreeSpace() {
+        Bucket bucket = bucket(Quota.NONE, bytes(100));
+        guard.admit(bucket, 1, 90);
+        now.addAndGet(Duration.ofSeconds(2).toNanos());
+        guard.admit(bucket, 1, 90);
 
-            assertThatThrownBy(() -> batch.admit(1)).hasMessageContaining("would exceed its quota");
-        }
+        guard.confirm(bucket, 90);
+
+        assertThatThrownBy(() -> guard.confirm(bucket, 90)).hasMessageContaining("used: 90, requested: 90");
+    }
+
+    @Test
+    void aHugeDeclaredLengthDoesNotOverflowTheEstimate() {
+        source.usage = new Usage(1, 40);
+
+        assertThatThrownBy(() -> guard.admit(bucket(bytes(100), Quota.NONE), 1, Long.MAX_VALUE))
+                .hasMessageContaining("used: 40");
     }
 
     @Test

@@ -112,6 +112,7 @@ public final class MemoryGateway implements AutoCloseable {
     public final List<ShardDamage> damages = new CopyOnWriteArrayList<>();
     public final BodyBufferPool blocks = new BodyBufferPool();
     public final MemoryUsage usage = new MemoryUsage();
+    private final QuotaGuard quotas = new QuotaGuard(usage, System::nanoTime);
     public final ObjectDataKeyFactory keys = ObjectDataKeyFactory.of(new byte[32]);
     public final ContentReader reader;
     public final ContentWriter writer;
@@ -157,7 +158,7 @@ public final class MemoryGateway implements AutoCloseable {
                 damages::add,
                 new LongReadBlobPinRenewer(_ -> new BlobPins.PinResult(Set.of(), Duration.ZERO)),
                 drives::view);
-        writer = new ContentWriter(blobs.writer(), drives::view, InstantSource.system());
+        writer = new ContentWriter(blobs.writer(), drives::view, InstantSource.system(), quotas);
         context.registerBean(BucketCatalogue.class, () -> buckets, one -> one.setPrimary(true));
         context.registerBean("directory", BucketLookup.class, () -> buckets);
         context.registerBean(ObjectCatalogue.class, () -> objects);
@@ -170,7 +171,7 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(RegionName.class, () -> region);
         context.registerBean(RegionDirectory.class, () -> new MemoryRegions(Map.of()));
         context.registerBean(AnyRegionSetting.class, () -> () -> region.equals(RegionName.DEFAULT));
-        context.registerBean(QuotaGuard.class, () -> new QuotaGuard(usage, System::nanoTime));
+        context.registerBean(QuotaGuard.class, () -> quotas);
         context.registerBean(ObjectDataKeyFactory.class, () -> keys);
         context.registerBean(BodyBufferPool.class, () -> blocks);
         context.registerBean(AccessKeyResolver.class, () -> accessKeys(_ -> Optional.empty()));

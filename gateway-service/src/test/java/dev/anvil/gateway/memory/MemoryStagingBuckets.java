@@ -28,7 +28,7 @@ public final class MemoryStagingBuckets implements StagingBucketCatalogue {
     }
 
     @Override
-    public BucketId create() {
+    public BucketId create(BucketId target) {
         BucketName name = new BucketName("staging-" + open.size());
         Bucket bucket = buckets.create(
                 new NewBucket(name, MemoryGateway.app("globex").tenant().id(), MemoryGateway.REGION, Map.of()), "");

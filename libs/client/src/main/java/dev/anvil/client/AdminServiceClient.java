@@ -264,7 +264,11 @@ public final class AdminServiceClient {
 
     /** Null leaves a property unchanged. */
     public TenantInfo updateTenant(
-            String name, @Nullable String displayName, @Nullable String email, QuotaUpdate quota) {
+            String name,
+            @Nullable String displayName,
+            @Nullable String email,
+            QuotaUpdate quota,
+            RetentionLimitsUpdate limits) {
         UpdateTenantRequest.Builder request =
                 UpdateTenantRequest.newBuilder().setName(name).setQuota(quota.toProto());
         if (displayName != null) {
@@ -272,6 +276,9 @@ public final class AdminServiceClient {
         }
         if (email != null) {
             request.setEmail(email);
+        }
+        if (!limits.equals(RetentionLimitsUpdate.NONE)) {
+            request.setRetentionLimits(limits.toProto());
         }
         return TenantInfo.of(withDeadline().updateTenant(request.build()));
     }

@@ -1,6 +1,7 @@
 package dev.anvil.client;
 
 import dev.anvil.model.Quota;
+import dev.anvil.model.RetentionLimits;
 import java.time.Instant;
 
 /** A tenant. */
@@ -12,8 +13,10 @@ public record TenantInfo(
         String canonicalId,
         String accountId,
         Instant created,
-        Quota quota) {
+        Quota quota,
+        RetentionLimits retentionLimits) {
     static TenantInfo of(dev.anvil.metadata.v1.Tenant tenant) {
+        dev.anvil.metadata.v1.RetentionLimits limits = tenant.getRetentionLimits();
         return new TenantInfo(
                 tenant.getName(),
                 tenant.getTenantId(),
@@ -22,7 +25,10 @@ public record TenantInfo(
                 tenant.getCanonicalId(),
                 tenant.getAccountId(),
                 Instant.ofEpochMilli(tenant.getCreatedMillis()),
-                quota(tenant.getQuota()));
+                quota(tenant.getQuota()),
+                RetentionLimits.ofSeconds(
+                        limits.hasHistorySeconds() ? limits.getHistorySeconds() : null,
+                        limits.hasLockSeconds() ? limits.getLockSeconds() : null));
     }
 
     static Quota quota(dev.anvil.metadata.v1.Quota quota) {

@@ -1,8 +1,19 @@
 package dev.anvil.client;
 
-/** The usage of a bucket or tenant. */
+/**
+ * The usage of a bucket or tenant.
+ *
+ * @param bytesForQuota the sum of {@code bytes}, {@code pendingBytes}, {@code snapshotBytes} and {@code metadataBytes}
+ */
 public record UsageInfo(
-        long objects, long versions, long bytes, long pendingBytes, long historyBytes, long snapshotBytes) {
+        long objects,
+        long versions,
+        long bytes,
+        long pendingBytes,
+        long historyBytes,
+        long snapshotBytes,
+        long metadataBytes,
+        long bytesForQuota) {
     static UsageInfo of(dev.anvil.metadata.v1.Usage usage) {
         return new UsageInfo(
                 usage.getObjects(),
@@ -10,6 +21,8 @@ public record UsageInfo(
                 usage.getBytes(),
                 usage.getPendingBytes(),
                 usage.getHistoryBytes(),
-                usage.getSnapshotBytes());
+                usage.getSnapshotBytes(),
+                usage.getMetadataBytes(),
+                usage.getBytes() + usage.getPendingBytes() + usage.getSnapshotBytes() + usage.getMetadataBytes());
     }
 }

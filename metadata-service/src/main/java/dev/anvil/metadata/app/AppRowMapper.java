@@ -10,6 +10,7 @@ import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.model.Quota;
+import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.TenantId;
 import java.sql.Array;
 import java.sql.ResultSet;
@@ -31,6 +32,7 @@ final class AppRowMapper {
                     where r.access_key_id = access_key.access_key_id and r.retires > now()) as retiring,
                 tenant.tenant_id, tenant.name as tenant_name, tenant.display_name, tenant.email, tenant.canonical_id,
                 tenant.account_id, tenant.created as tenant_created, tenant.quota_bytes, tenant.quota_objects,
+                tenant.max_history_seconds, tenant.max_lock_seconds,
                 array(select short_action from inline_policy p where p.identity_id = app.identity_id
                     and short_action is not null order by short_action, short_resource) as actions,
                 array(select short_resource from inline_policy p where p.identity_id = app.identity_id
@@ -71,7 +73,10 @@ final class AppRowMapper {
                 new CanonicalId(row.getString("canonical_id")),
                 new AccountId(row.getString("account_id")),
                 row.getTimestamp("tenant_created").toInstant(),
-                new Quota(row.getObject("quota_bytes", Long.class), row.getObject("quota_objects", Long.class)));
+                new Quota(row.getObject("quota_bytes", Long.class), row.getObject("quota_objects", Long.class)),
+                RetentionLimits.ofSeconds(
+                        row.getObject("max_history_seconds", Long.class),
+                        row.getObject("max_lock_seconds", Long.class)));
     }
 
     static EncryptedSecret secret(ResultSet row) throws SQLException {

@@ -8,6 +8,7 @@ import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.TenantId;
 import dev.anvil.model.task.TaskType;
 import java.sql.ResultSet;
@@ -28,6 +29,7 @@ final class BucketRows {
     private static final String SELECT = """
             select bucket.bucket_id, bucket.name, bucket.tenant_id, tenant.canonical_id, tenant.display_name,
                    bucket.region, bucket.created, bucket.quota_bytes, bucket.quota_objects, tenant.name as tenant_name,
+                   tenant.max_history_seconds, tenant.max_lock_seconds,
                    tenant.quota_bytes as tenant_quota_bytes, tenant.quota_objects as tenant_quota_objects%s
             from bucket join tenant using (tenant_id)
             """;
@@ -83,13 +85,6 @@ final class BucketRows {
                 .param("after", after)
                 .param("prefix", prefix)
                 .param("limit", limit)
-                .query((row, _) -> bucket(row, Map.of()))
-                .list();
-    }
-
-    List<Bucket> listAll(TenantId tenant) {
-        return jdbc.sql(WITHOUT_SETTINGS + " where bucket.tenant_id = ?")
-                .param(tenant.value())
                 .query((row, _) -> bucket(row, Map.of()))
                 .list();
     }
@@ -162,18 +157,27 @@ final class BucketRows {
                 .single();
     }
 
-    /** Deletes a bucket and returns its name. It can be brought back for the given time. */
+    /**
+     * Deletes a bucket and returns its name. It can be brought back for the given time, as long as it is among the last
+     * deleted buckets of its tenant.
+     */
     Optional<BucketName> delete(BucketId bucket, Duration undoTime) {
         return jdbc.sql("""
                         with gone as (delete from bucket where bucket_id = :bucket returning *), kept as (
                             insert into deleted_bucket (%1$s, expires)
                             select %1$s, now() + :time::interval from gone where :time::interval > '0'
+                        ), unreported as (
+                            delete from reported_usage where bucket_id = :bucket
                         ), forgotten as (
                             delete from deleted_bucket where bucket_id = any (array(
                                 select bucket_id from deleted_bucket where expires < now()
-                                limit 100 for update skip locked)))
+                                limit 100 for update skip locked
+                            ) || array(
+                                select bucket_id from deleted_bucket where tenant_id = (select tenant_id from gone)
+                                order by deleted desc offset :most - 1 limit 100)))
                         select name from gone""".formatted(KEPT_AFTER_DELETION))
                 .param("bucket", bucket.value())
+                .param("most", BucketStore.MAX_BUCKETS_PER_TENANT)
                 .param("time", SqlValues.interval(undoTime))
                 .query((row, _) -> new BucketName(row.getString(1)))
                 .optional();
@@ -263,7 +267,12 @@ final class BucketRows {
                 new RegionName(row.getString("region")),
                 row.getTimestamp("created").toInstant(),
                 settings,
-                new Bucket.Quotas(quota(row, ""), quota(row, "tenant_")));
+                new Bucket.Quotas(
+                        quota(row, ""),
+                        quota(row, "tenant_"),
+                        RetentionLimits.ofSeconds(
+                                row.getObject("max_history_seconds", Long.class),
+                                row.getObject("max_lock_seconds", Long.class))));
     }
 
     private static Map<String, String> settings(ResultSet row) throws SQLException {

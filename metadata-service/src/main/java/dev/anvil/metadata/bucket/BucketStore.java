@@ -128,11 +128,6 @@ public final class BucketStore {
         return Page.of(rows.listAll(tenant, prefix, after, limit + 1), limit, bucket -> bucket);
     }
 
-    /** All buckets of a tenant, at most {@value #MAX_BUCKETS_PER_TENANT}. */
-    public List<Bucket> ofTenant(TenantId tenant) {
-        return rows.listAll(tenant);
-    }
-
     public Bucket setQuota(BucketName name, QuotaChange change) {
         return transactions.execute(_ -> {
             Bucket bucket = get(name);
@@ -358,7 +353,9 @@ public final class BucketStore {
 
     private void deleteRow(Bucket bucket) {
         RegionalBucketStore regional = localRegion.bucketsOf(bucket.region());
-        Duration undoTime = regional.historyRetention(bucket.id());
+        Duration retention = regional.historyRetention(bucket.id());
+        Duration limit = bucket.quotas().retention().history();
+        Duration undoTime = limit != null && limit.compareTo(retention) < 0 ? limit : retention;
         transactions.executeWithoutResult(_ -> {
             // An undeletion may have completed this deletion and opened the bucket again.
             if (rows.lock(bucket.name())

@@ -44,6 +44,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class BranchStore {
     private static final Logger LOG = LoggerFactory.getLogger(BranchStore.class);
     private static final int MAX_EXPIRED = 100;
+    private static final Duration STAGING_LEASE = Duration.ofMinutes(5);
 
     /** A branch begins with the state that its base had at {@code baseTime}. */
     public record Branch(
@@ -147,10 +148,25 @@ public final class BranchStore {
         return branches;
     }
 
-    public BucketId createStagingBucket() {
+    /** Gateways of the earlier release name no target and do not renew the lease, which then lasts a day. */
+    public BucketId createStagingBucket(@Nullable BucketId target) {
         BucketId bucket = BucketId.create();
-        database.call("select create_staging_bucket(?)", bucket.value());
+        if (target == null) {
+            database.call("select create_staging_bucket(?)", bucket.value());
+        } else {
+            database.call(
+                    "select create_staging_bucket(?, ?, ?::interval)",
+                    bucket.value(),
+                    target.value(),
+                    SqlValues.interval(STAGING_LEASE));
+        }
         return bucket;
+    }
+
+    public void renewStagingBucket(BucketId bucket) {
+        database.update("""
+                update bucket set expires = now() + ?::interval
+                where bucket_id = ? and target_id is not null and expires > clock_timestamp()""", SqlValues.interval(STAGING_LEASE), bucket.value());
     }
 
     /** Deletes a branch or a staging bucket with its objects. */

@@ -64,7 +64,8 @@ public final class BucketHistoryStore {
 
     public History describe(BucketId bucket) {
         return database.statement(jdbc -> jdbc.sql("""
-                                select b.*, extract(epoch from history_retention)::bigint as seconds, now(), %s
+                                select b.*, extract(epoch from history_retention)::bigint as seconds, now(), %s,
+                                    extract(epoch from max_history)::bigint as max_seconds
                                 from bucket b where bucket_id = ? and not closed""".formatted(REMOVED_OBJECTS))
                         .param(bucket.value())
                         .query(this::history)
@@ -76,8 +77,10 @@ public final class BucketHistoryStore {
         Long seconds = row.getObject("seconds", Long.class);
         Instant earliest = SqlValues.instant(row, "history_from");
         Instant deletion = SqlValues.instantOrNull(row, "mass_deletion");
+        Duration retention = seconds == null ? defaultRetention : Duration.ofSeconds(seconds);
+        Long limit = row.getObject("max_seconds", Long.class);
         return new History(
-                seconds == null ? defaultRetention : Duration.ofSeconds(seconds),
+                limit != null && limit < retention.toSeconds() ? Duration.ofSeconds(limit) : retention,
                 seconds == null,
                 earliest,
                 SqlValues.instant(row, "now"),

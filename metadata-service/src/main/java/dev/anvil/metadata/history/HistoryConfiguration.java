@@ -23,10 +23,11 @@ class HistoryConfiguration {
     private static final int PAUSES_PER_REPORT = 6;
 
     @Bean
-    BackgroundTask expiryOfHistory(HistoryExpiry expiry, DatabaseSpaceGuard space, HistorySettings settings) {
+    BackgroundTask expiryOfHistory(
+            HistoryExpiry expiry, HistoryEviction eviction, DatabaseSpaceGuard space, HistorySettings settings) {
         return whileWorkRemains("history-expiry", settings, () -> {
             if (space.isFull()) {
-                expiry.makeRoomForDeletions();
+                eviction.makeRoomForDeletions();
             }
             boolean more = expiry.deleteDiscardedRows();
             return expiry.expire() || more;
@@ -61,6 +62,13 @@ class HistoryConfiguration {
             meters.update();
             quotas.enforce();
         });
+    }
+
+    @Bean
+    @ConditionalOnGlobalDatabase
+    BackgroundTask tenantLimits(TenantLimitSynchronizer limits, HistorySettings settings) {
+        return BackgroundTask.every(
+                settings.pause().multipliedBy(PAUSES_PER_REPORT), "tenant-limits", limits::synchronize);
     }
 
     private static BackgroundTask whileWorkRemains(String name, HistorySettings settings, BooleanSupplier step) {

@@ -1,6 +1,5 @@
 package dev.anvil.metadata.history;
 
-import dev.anvil.metadata.blob.PostRestoreDeletionHalt;
 import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
@@ -9,54 +8,39 @@ import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Deletes history: when its retention ends, or earlier, the oldest first, when space is needed. */
+/** Deletes the history of buckets when its retention ends. {@link HistoryEviction} deletes it earlier. */
 @Component
 @ConditionalOnRegionalDatabase
 public final class HistoryExpiry {
-    private static final Logger LOG = LoggerFactory.getLogger(HistoryExpiry.class);
-    private static final int ROWS_PER_STEP = 1_000;
+    static final int ROWS_PER_STEP = 1_000;
     private static final int BUCKETS_PER_PAGE = 1_000;
 
     /** Steps begin small where only a part of the history has to go, because a few objects may be large. */
-    private static final int FIRST_STEP = 1;
+    static final int FIRST_STEP = 1;
 
-    private static final Duration DROP_TIME = Duration.ofSeconds(3);
+    static final Duration DROP_TIME = Duration.ofSeconds(3);
     private static final Duration ROUND_TIME = Duration.ofSeconds(1);
     private static final UUID START = new UUID(0, 0);
 
-    /** The size of the blobs that are unused now, and whether no history remains that could be deleted. */
-    public record Dropped(long bytes, boolean exhausted) {}
+    /** Rows that left until {@code before} have expired; all of them if it is null. */
+    private record BucketWithHistory(UUID id, @Nullable Instant before, boolean due) {}
 
-    /**
-     * @param oldest when the oldest row left that no snapshot is known to need
-     * @param before rows that left until then have expired; null if all have
-     */
-    private record BucketWithHistory(
-            UUID id, @Nullable Instant oldest, @Nullable Instant before, boolean due) {}
-
-    private record Step(int rows, long freedBytes) {}
+    /** The examined rows with their sizes, and the size of the blobs that are unused now. */
+    record Step(int rows, long bytes, long metadataBytes, long freedBytes) {}
 
     private final RegionalDatabase database;
-    private final PostRestoreDeletionHalt deletionHalt;
     private final Duration defaultRetention;
     private final Duration reclaimDelay;
     private UUID lastBucket = START;
-    private Instant lastAddition = Instant.EPOCH;
 
     public HistoryExpiry(RegionalDatabase database, HistorySettings settings, ShardDeletionSafetySettings shardAges) {
         this.database = database;
-        this.deletionHalt = new PostRestoreDeletionHalt(database);
         this.defaultRetention = settings.retention();
         this.reclaimDelay = shardAges.reclaimDelay();
     }
@@ -72,8 +56,10 @@ public final class HistoryExpiry {
         for (BucketWithHistory bucket : page) {
             // Before the step, so that a bucket that fails does not stop the others.
             lastBucket = bucket.id();
-            more |= bucket.due()
-                    && step(bucket.id(), bucket.before(), ROWS_PER_STEP).rows() > 0;
+            if (bucket.due()) {
+                more |= reviewNextHolds(bucket.id());
+                more |= step(bucket.id(), bucket.before(), ROWS_PER_STEP).rows() > 0;
+            }
             if (limit.isReached()) {
                 return true;
             }
@@ -104,70 +90,24 @@ public final class HistoryExpiry {
     }
 
     /**
-     * Deletes the oldest history of all buckets until blobs of this size are unused, for some seconds at most. Deletes
-     * nothing while the deletion of shards is halted, because no space would become free.
+     * Updates the usage after a snapshot or a branch of the bucket was deleted, or a branch of its past was created.
+     * The background does what remains after a second.
      */
-    public Dropped dropOldest(long bytes) {
-        if (deletionHalt.state().isHalted()) {
-            return new Dropped(0, true);
-        }
-        return dropOldest(bytes, Long.MAX_VALUE);
-    }
-
-    /**
-     * Deletes as many of the oldest rows as clients have added since the last call, so that deletions do not fill a
-     * database that is nearly full. Deleting more would give no space back to the file system.
-     */
-    void makeRoomForDeletions() {
-        record Added(long rows, @Nullable Instant until) {}
-        Added added = database.statement(jdbc -> jdbc.sql(
-                        "select sum(removed), max(changed) as until from usage_delta where changed > ?::timestamptz")
-                .param(SqlValues.timestamp(lastAddition))
-                .query((row, _) -> new Added(row.getLong(1), SqlValues.instantOrNull(row, "until")))
-                .single());
-        lastAddition = Objects.requireNonNullElse(added.until(), lastAddition);
-        if (added.rows() > 0) {
-            LOG.warn("The database is nearly full, so the oldest history is deleted early: {} rows", added.rows());
-            var _ = dropOldest(Long.MAX_VALUE, added.rows());
-        }
-    }
-
-    private Dropped dropOldest(long bytes, long maxRows) {
-        long remainingRows = maxRows;
-        LoopDeadline limit = LoopDeadline.of(DROP_TIME);
-        long freed = 0;
-        int rows = FIRST_STEP;
-        while (freed < bytes && remainingRows > 0 && !limit.isReached()) {
-            List<BucketWithHistory> oldest = oldestBuckets();
-            if (oldest.isEmpty()) {
-                return new Dropped(freed, true);
-            }
-            // The older half of the buckets lose what is older than the history of the others.
-            int count = (oldest.size() + 1) / 2;
-            Instant horizon = count < oldest.size() ? oldest.get(count).oldest() : null;
-            for (int i = 0; i < count && freed < bytes && !limit.isReached(); i++) {
-                Step step = step(oldest.get(i).id(), horizon, (int) Math.min(rows, remainingRows));
-                freed += step.freedBytes();
-                remainingRows -= step.rows();
-            }
-            rows = Math.min(2 * rows, ROWS_PER_STEP);
-        }
-        return new Dropped(freed, false);
-    }
-
-    /** Returns up to a page of buckets, that with the oldest history first. */
-    private List<BucketWithHistory> oldestBuckets() {
-        List<BucketWithHistory> oldest = List.of();
-        List<BucketWithHistory> page = List.of();
+    public void reviewHolds(BucketId bucket) {
+        LoopDeadline limit = LoopDeadline.of(ROUND_TIME);
+        boolean more;
         do {
-            page = bucketsAfter(page.isEmpty() ? START : page.getLast().id());
-            oldest = Stream.concat(oldest.stream(), page.stream())
-                    .filter(bucket -> bucket.oldest() != null)
-                    .sorted(Comparator.comparing(bucket -> Objects.requireNonNull(bucket.oldest())))
-                    .limit(BUCKETS_PER_PAGE)
-                    .toList();
-        } while (page.size() == BUCKETS_PER_PAGE);
-        return oldest;
+            more = reviewNextHolds(bucket.value());
+        } while (more && !limit.isReached());
+    }
+
+    private boolean reviewNextHolds(UUID bucket) {
+        return database.value(
+                Boolean.class,
+                "select review_holds(?, ?, ?::interval)",
+                bucket,
+                ROWS_PER_STEP,
+                SqlValues.interval(reclaimDelay));
     }
 
     private List<BucketWithHistory> bucketsAfter(UUID after) {
@@ -175,18 +115,21 @@ public final class HistoryExpiry {
                 .params(after, BUCKETS_PER_PAGE, SqlValues.interval(defaultRetention))
                 .query((row, _) -> new BucketWithHistory(
                         row.getObject("bucket_id", UUID.class),
-                        SqlValues.instantOrNull(row, "oldest"),
                         SqlValues.instantOrNull(row, "before"),
                         row.getBoolean("due")))
                 .list());
     }
 
-    private Step step(UUID bucket, @Nullable Instant before, int rows) {
+    Step step(UUID bucket, @Nullable Instant before, int rows) {
         return database.statement(jdbc -> jdbc.sql("select * from expire_history(?, ?::timestamptz, ?, ?::interval)")
                 .param(bucket)
                 .param(SqlValues.timestamp(before))
                 .params(rows, SqlValues.interval(reclaimDelay))
-                .query((row, _) -> new Step(row.getInt("examined"), row.getLong("freed_bytes")))
+                .query((row, _) -> new Step(
+                        row.getInt("examined"),
+                        row.getLong("bytes"),
+                        row.getLong("metadata_bytes"),
+                        row.getLong("freed_bytes")))
                 .single());
     }
 }

@@ -6,31 +6,34 @@ import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.metadata.usage.GlobalUsageReader;
+import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.metadata.usage.ReportedUsageRows;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RegionName;
-import java.util.ArrayList;
-import java.util.Comparator;
+import dev.anvil.runtime.failure.RefusalReason;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Applies quotas to restores and merges, and shortens the history of buckets that exceed a quota with it. History that
- * can be deleted is never the reason for which a write is refused.
+ * Applies quotas to restores, merges and locks, and shortens the history of buckets that exceed a quota with it.
+ * History that can be deleted is never the reason for which a write is refused.
  */
 @Component
 @ConditionalOnGlobalDatabase
 @ConditionalOnRegionalDatabase
 public final class HistoryQuotaEnforcer {
-    private static final int BUCKETS_PER_ROUND = 20;
+    private static final int BUCKETS_PER_ROUND = 1_000;
+    private static final Duration ROUND_TIME = Duration.ofMinutes(1);
 
     private final HistoryExpiry expiry;
     private final BucketStore buckets;
     private final ReportedUsageRows reported;
     private final GlobalUsageReader usage;
+    private final RegionalUsageStore localUsage;
     private final RegionName region;
 
     HistoryQuotaEnforcer(
@@ -38,11 +41,13 @@ public final class HistoryQuotaEnforcer {
             BucketStore buckets,
             ReportedUsageRows reported,
             GlobalUsageReader usage,
+            RegionalUsageStore localUsage,
             RegionName region) {
         this.expiry = expiry;
         this.buckets = buckets;
         this.reported = reported;
         this.usage = usage;
+        this.localUsage = localUsage;
         this.region = region;
     }
 
@@ -53,12 +58,39 @@ public final class HistoryQuotaEnforcer {
         if (shared.equals(Quota.NONE)) {
             return own;
         }
-        BucketUsage others = usage.of(buckets.ofTenant(bucket.tenant()).stream()
-                .filter(other -> !other.id().equals(bucket.id()))
-                .toList());
+        BucketUsage others = usage.besides(bucket);
         return new Quota(
-                lower(own.bytes(), shared.bytes(), others.bytes() + others.pendingBytes() + others.snapshotBytes()),
+                lower(own.bytes(), shared.bytes(), others.bytesForQuota()),
                 lower(own.objects(), shared.objects(), others.objects()));
+    }
+
+    Quota limitOf(BucketId bucket) {
+        return buckets.find(List.of(bucket)).stream()
+                .findFirst()
+                .map(this::limitOf)
+                .orElse(Quota.NONE);
+    }
+
+    /**
+     * Refuses an action that would keep data for longer while the bucket or its tenant is beyond its quota of bytes.
+     */
+    public void requireWithinQuota(Bucket bucket, String action) {
+        requireWithin(bucket.quotas().own(), () -> localUsage.of(List.of(bucket.id())), action, "the bucket");
+        requireWithin(bucket.quotas().ofTenant(), () -> usage.of(bucket.tenant()), action, "the tenant");
+    }
+
+    private static void requireWithin(Quota quota, Supplier<BucketUsage> usage, String action, String owner) {
+        Long limit = quota.bytes();
+        if (limit == null) {
+            return;
+        }
+        long used = usage.get().bytesForQuota();
+        if (used > limit) {
+            throw RefusalReason.QUOTA_EXCEEDED.failure(
+                    action + " is not possible while " + owner + " exceeds its quota of "
+                            + limit + " bytes (used: " + used + "): delete objects, snapshots or branches, or ask an"
+                            + " administrator for a larger quota");
+        }
     }
 
     private static @Nullable Long lower(@Nullable Long own, @Nullable Long shared, long usedByOthers) {
@@ -69,19 +101,19 @@ public final class HistoryQuotaEnforcer {
     }
 
     public void enforce() {
-        List<BucketId> order = reported.withHistoryOverQuota(region, BUCKETS_PER_ROUND);
-        List<Bucket> exceeding = new ArrayList<>(buckets.find(order));
-        exceeding.sort(Comparator.comparingInt(bucket -> order.indexOf(bucket.id())));
-        for (Bucket bucket : exceeding) {
+        LoopDeadline round = LoopDeadline.of(ROUND_TIME);
+        for (ReportedUsageRows.LimitedBucket bucket : reported.withHistoryOverQuota(region, BUCKETS_PER_ROUND)) {
             expiry.dropWhile(
                     bucket.id(),
-                    () -> exceeds(bucket.quotas().own(), () -> usage.of(List.of(bucket)))
-                            || exceeds(bucket.quotas().ofTenant(), () -> usage.of(bucket.tenant())));
+                    () -> exceeds(bucket.quota(), () -> localUsage.of(List.of(bucket.id())))
+                            || exceeds(bucket.tenantQuota(), () -> usage.of(bucket.tenant())));
+            if (round.isReached()) {
+                return;
+            }
         }
     }
 
-    private static boolean exceeds(Quota quota, Supplier<BucketUsage> usage) {
-        Long limit = quota.bytes();
+    private static boolean exceeds(@Nullable Long limit, Supplier<BucketUsage> usage) {
         return limit != null && usage.get().totalBytes() > limit;
     }
 }

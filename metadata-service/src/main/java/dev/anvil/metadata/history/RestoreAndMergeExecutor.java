@@ -44,13 +44,16 @@ public final class RestoreAndMergeExecutor {
 
     private final RegionalDatabase database;
     private final Duration reclaimDelay;
+    private final Optional<HistoryQuotaEnforcer> quotas;
 
     /** Callers of this process take turns, so that many of them occupy only a few connections to the database. */
     private final Semaphore steps = new Semaphore(2, true);
 
     private final Semaphore previews = new Semaphore(2, true);
 
-    public RestoreAndMergeExecutor(RegionalDatabase database, ShardDeletionSafetySettings settings) {
+    public RestoreAndMergeExecutor(
+            RegionalDatabase database, ShardDeletionSafetySettings settings, Optional<HistoryQuotaEnforcer> quotas) {
+        this.quotas = quotas;
         this.database = database;
         this.reclaimDelay = settings.reclaimDelay();
     }
@@ -203,20 +206,60 @@ public final class RestoreAndMergeExecutor {
 
     /** Executes one step. Returns false if the change has ended, pauses, or has to wait for other steps. */
     boolean advance(UUID change, int keys, Duration time) {
-        return awaitTurn(steps, STEP.multipliedBy(4))
-                && executeAndRelease(
-                        steps,
-                        jdbc -> jdbc.sql("select advance_change(?, ?, ?::interval, ?::interval)")
-                                .params(change, keys, SqlValues.interval(time), SqlValues.interval(reclaimDelay))
-                                .query(Boolean.class)
-                                .single());
+        if (!awaitTurn(steps, STEP.multipliedBy(4))) {
+            return false;
+        }
+        try {
+            boolean mayPublish =
+                    quotas.map(enforcer -> applyQuota(change, keys, enforcer)).orElse(true);
+            return database.value(
+                    Boolean.class,
+                    "select advance_change(?, ?, ?::interval, ?::interval, ?)",
+                    change,
+                    keys,
+                    SqlValues.interval(time),
+                    SqlValues.interval(reclaimDelay),
+                    mayPublish);
+        } finally {
+            steps.release();
+        }
+    }
+
+    /**
+     * Returns whether the change may be published. A change reserves its space when all rows are staged, and its limit
+     * is computed again after that. So of two simultaneous changes of a tenant, at least one sees the other.
+     */
+    private boolean applyQuota(UUID change, int keys, HistoryQuotaEnforcer enforcer) {
+        record Limited(BucketId bucket, boolean staged) {}
+        List<Limited> found = database.list(
+                (row, _) -> new Limited(new BucketId(row.getObject(1, UUID.class)), row.getBoolean(2)), """
+                select bucket_id, from_key is null from bucket_change
+                where change_id = ? and state = 'PREPARING' and num_nonnulls(most_bytes, most_objects) > 0""", change);
+        if (found.isEmpty()) {
+            return true;
+        } else if (!found.getFirst().staged()) {
+            // The rows of refused changes count for no quota, so they must be deleted as fast as new ones are staged.
+            database.call("select delete_discarded_rows(?, ?::interval)", keys, SqlValues.interval(reclaimDelay));
+            return false;
+        }
+        Quota limit = enforcer.limitOf(found.getFirst().bucket());
+        database.update(
+                "update bucket_change set most_bytes = ?::bigint, most_objects = ?::bigint where change_id = ?",
+                limit.bytes(),
+                limit.objects(),
+                change);
+        return true;
     }
 
     private <T> T inTurn(Semaphore turns, Function<JdbcClient, T> statement) {
         if (!awaitTurn(turns, WAIT_FOR_OTHER_CHANGE)) {
             throw RefusalReason.CONFLICT.failure("too many restores, merges and comparisons are running: try again");
         }
-        return executeAndRelease(turns, statement);
+        try {
+            return database.statement(statement);
+        } finally {
+            turns.release();
+        }
     }
 
     private static boolean awaitTurn(Semaphore turns, Duration time) {
@@ -225,14 +268,6 @@ public final class RestoreAndMergeExecutor {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
-        }
-    }
-
-    private <T> T executeAndRelease(Semaphore turns, Function<JdbcClient, T> statement) {
-        try {
-            return database.statement(statement);
-        } finally {
-            turns.release();
         }
     }
 }

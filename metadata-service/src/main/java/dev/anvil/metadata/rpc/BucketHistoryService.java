@@ -44,6 +44,7 @@ import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.history.BranchStore;
 import dev.anvil.metadata.history.BucketHistoryStore;
 import dev.anvil.metadata.history.BucketSnapshotStore;
+import dev.anvil.metadata.history.HistoryExpiry;
 import dev.anvil.metadata.history.HistoryQuotaEnforcer;
 import dev.anvil.metadata.history.RestoreAndMergeExecutor;
 import dev.anvil.metadata.history.RestoreOrMergeRequest;
@@ -56,6 +57,7 @@ import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -75,6 +77,8 @@ final class BucketHistoryService extends UnaryGrpcService {
     private final BranchStore branches;
     private final RegionalUsageStore usage;
     private final HistoryQuotaEnforcer quotas;
+    private final HistoryExpiry expiry;
+    private final InstantSource clock;
     private final AuditLog audit;
     private final DatabaseSpaceGuard space;
 
@@ -86,6 +90,8 @@ final class BucketHistoryService extends UnaryGrpcService {
             BranchStore branches,
             RegionalUsageStore usage,
             HistoryQuotaEnforcer quotas,
+            HistoryExpiry expiry,
+            InstantSource clock,
             AuditLog audit,
             DatabaseSpaceGuard space) {
         super(HistoryServiceGrpc.getServiceDescriptor());
@@ -96,6 +102,8 @@ final class BucketHistoryService extends UnaryGrpcService {
         this.branches = branches;
         this.usage = usage;
         this.quotas = quotas;
+        this.expiry = expiry;
+        this.clock = clock;
         this.audit = audit;
         this.space = space;
     }
@@ -121,10 +129,20 @@ final class BucketHistoryService extends UnaryGrpcService {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         Duration retention = request.hasRetention() ? HistoryProtoConverter.duration(request.getRetention()) : null;
         BucketHistoryStore.requireValidRetention(retention);
+        if (retention != null && !bucket.quotas().retention().allowsHistory(retention)) {
+            throw ServiceFailure.invalid("the retention exceeds the limits of the tenant ("
+                    + bucket.quotas().retention() + "): choose a shorter one, or ask an administrator");
+        }
         if (request.hasSchedules()) {
             List<BucketSnapshotStore.Schedule> schedules = request.getSchedules().getSchedulesList().stream()
                     .map(schedule -> read(schedule, HistoryProtoConverter::schedule))
                     .toList();
+            schedules.stream()
+                    .filter(BucketSnapshotStore.Schedule::locked)
+                    .map(BucketSnapshotStore.Schedule::keep)
+                    .max(Comparator.naturalOrder())
+                    .ifPresent(
+                            keep -> requireLockAllowed(bucket, clock.instant().plus(keep)));
             record(
                     "snapshot.schedule",
                     bucket,
@@ -245,6 +263,9 @@ final class BucketHistoryService extends UnaryGrpcService {
         PointInTime.SnapshotName name =
                 request.getName().isEmpty() ? snapshots.defaultName() : snapshotName(request.getName());
         Instant lock = request.hasLockedUntil() ? HistoryProtoConverter.instant(request.getLockedUntil()) : null;
+        if (lock != null) {
+            requireLockAllowed(bucket, lock);
+        }
         String detail = lock == null ? name.value() : name + ", locked until " + lock;
         BucketSnapshotStore.Snapshot created = audit.attempt(
                 "snapshot.create", bucket.name().value(), detail, () -> snapshots.create(bucket.id(), name, lock));
@@ -255,12 +276,18 @@ final class BucketHistoryService extends UnaryGrpcService {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         PointInTime.SnapshotName name = snapshotName(request.getName());
         Instant until = HistoryProtoConverter.instant(request.getLockedUntil());
+        requireLockAllowed(bucket, until);
         BucketSnapshotStore.Snapshot locked = audit.attempt(
                 "snapshot.lock",
                 bucket.name().value(),
                 name + " until " + until,
                 () -> snapshots.lock(bucket.id(), name, until));
         return HistoryProtoConverter.message(locked, bucket.name());
+    }
+
+    private void requireLockAllowed(Bucket bucket, Instant until) {
+        bucket.quotas().requireLockAllowed(until, clock.instant());
+        quotas.requireWithinQuota(bucket, "locking a snapshot");
     }
 
     ListSnapshotsResponse listSnapshots(ListSnapshotsRequest request) {
@@ -276,6 +303,7 @@ final class BucketHistoryService extends UnaryGrpcService {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
         PointInTime.SnapshotName name = snapshotName(request.getName());
         record("snapshot.delete", bucket, name.value(), () -> snapshots.delete(bucket.id(), name));
+        expiry.reviewHolds(bucket.id());
         return DeleteSnapshotResponse.getDefaultInstance();
     }
 
@@ -287,11 +315,17 @@ final class BucketHistoryService extends UnaryGrpcService {
         Duration lifetime =
                 request.hasExpiresAfter() ? HistoryProtoConverter.duration(request.getExpiresAfter()) : null;
         Long quota = request.hasQuotaBytes() ? request.getQuotaBytes() : null;
+        if (at instanceof PointInTime.Time) {
+            quotas.requireWithinQuota(base, "a branch of an earlier time");
+        }
         BranchStore.Branch branch = audit.attempt(
                 "branch.create",
                 name.value(),
                 "from " + base.name(),
                 () -> branches.create(base, at, name, lifetime, quota));
+        if (at instanceof PointInTime.Time) {
+            expiry.reviewHolds(base.id());
+        }
         return CreateBranchResponse.newBuilder()
                 .setBranch(HistoryProtoConverter.message(branch))
                 .build();

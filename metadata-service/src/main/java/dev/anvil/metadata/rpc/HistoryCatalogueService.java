@@ -8,7 +8,7 @@ import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.history.BranchStore;
-import dev.anvil.metadata.history.HistoryExpiry;
+import dev.anvil.metadata.history.HistoryEviction;
 import dev.anvil.metadata.history.RestoreAndMergeExecutor;
 import dev.anvil.metadata.history.RestoreOrMergeRequest;
 import dev.anvil.metadata.v1.CreateStagingBucketRequest;
@@ -27,23 +27,31 @@ import java.util.UUID;
 final class HistoryCatalogueService extends UnaryGrpcService {
     private final BranchStore branches;
     private final RestoreAndMergeExecutor changes;
-    private final HistoryExpiry expiry;
+    private final HistoryEviction eviction;
     private final DatabaseSpaceGuard space;
 
     HistoryCatalogueService(
-            BranchStore branches, RestoreAndMergeExecutor changes, HistoryExpiry expiry, DatabaseSpaceGuard space) {
+            BranchStore branches, RestoreAndMergeExecutor changes, HistoryEviction eviction, DatabaseSpaceGuard space) {
         super(HistoryCatalogueGrpc.getServiceDescriptor());
         this.branches = branches;
         this.changes = changes;
-        this.expiry = expiry;
+        this.eviction = eviction;
         this.space = space;
     }
 
     StagingBucket createStagingBucket(CreateStagingBucketRequest request) {
         space.requireForAddition();
+        BucketId target = request.getTargetBucketId().isEmpty()
+                ? null
+                : read(request.getTargetBucketId(), IdBytesConverter::bucket);
         return StagingBucket.newBuilder()
-                .setBucketId(IdBytesConverter.of(branches.createStagingBucket()))
+                .setBucketId(IdBytesConverter.of(branches.createStagingBucket(target)))
                 .build();
+    }
+
+    StagingBucket renewStagingBucket(StagingBucket request) {
+        branches.renewStagingBucket(read(request.getBucketId(), IdBytesConverter::bucket));
+        return request;
     }
 
     BucketChange publishStagingBucket(PublishStagingBucketRequest request) {
@@ -61,7 +69,7 @@ final class HistoryCatalogueService extends UnaryGrpcService {
     }
 
     DropOldestHistoryResponse dropOldestHistory(DropOldestHistoryRequest request) {
-        HistoryExpiry.Dropped dropped = expiry.dropOldest(request.getBytes());
+        HistoryEviction.Dropped dropped = eviction.dropOldest(request.getBytes());
         return DropOldestHistoryResponse.newBuilder()
                 .setBytes(dropped.bytes())
                 .setExhausted(dropped.exhausted())

@@ -19,6 +19,7 @@ import dev.anvil.metadata.v1.FindTenantsRequest;
 import dev.anvil.metadata.v1.GetTenantRequest;
 import dev.anvil.metadata.v1.ListTenantsRequest;
 import dev.anvil.metadata.v1.ListTenantsResponse;
+import dev.anvil.metadata.v1.RetentionLimits;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.UpdateTenantRequest;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -74,15 +75,18 @@ final class TenantCatalogueService extends UnaryGrpcService {
     }
 
     dev.anvil.metadata.v1.Tenant updateTenant(UpdateTenantRequest request) {
+        RetentionLimits limits = request.getRetentionLimits();
         TenantChange change = new TenantChange(
                 request.hasDisplayName() ? request.getDisplayName() : null,
                 request.hasEmail() ? request.getEmail() : null,
-                read(request.getQuota(), QuotaProtoConverter::change));
+                read(request.getQuota(), QuotaProtoConverter::change),
+                limits.hasHistorySeconds() ? limits.getHistorySeconds() : null,
+                limits.hasLockSeconds() ? limits.getLockSeconds() : null);
         TenantDetails tenant = audit.change(
                 "tenant.update",
                 request.getName(),
                 changed -> "display name '" + changed.displayName() + "', email '" + changed.email() + "', quota: "
-                        + changed.quota(),
+                        + changed.quota() + ", " + changed.retentionLimits(),
                 () -> tenants.update(read(request.getName(), TenantName::new), change));
         return toProto(tenant);
     }
@@ -116,6 +120,7 @@ final class TenantCatalogueService extends UnaryGrpcService {
                 .setCanonicalId(tenant.canonicalId().value())
                 .setAccountId(tenant.accountId().value())
                 .setCreatedMillis(tenant.created().toEpochMilli())
+                .setRetentionLimits(BucketProtoConverter.message(tenant.retentionLimits()))
                 .setQuota(BucketProtoConverter.message(tenant.quota()))
                 .build();
     }

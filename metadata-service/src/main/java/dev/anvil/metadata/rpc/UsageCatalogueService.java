@@ -44,6 +44,7 @@ final class UsageCatalogueService extends UnaryGrpcService {
                 .setPendingBytes(usage.pendingBytes())
                 .setHistoryBytes(usage.historyBytes())
                 .setSnapshotBytes(usage.snapshotBytes())
+                .setMetadataBytes(usage.metadataBytes())
                 .build();
     }
 }

@@ -11,7 +11,7 @@ public record QuotaChange(@Nullable Long bytes, @Nullable Long objects) {
         return new Quota(changed(quota.bytes(), bytes), changed(quota.objects(), objects));
     }
 
-    private static @Nullable Long changed(@Nullable Long current, @Nullable Long requested) {
+    static @Nullable Long changed(@Nullable Long current, @Nullable Long requested) {
         if (requested == null) {
             return current;
         }

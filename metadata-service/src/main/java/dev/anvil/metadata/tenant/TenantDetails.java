@@ -1,6 +1,7 @@
 package dev.anvil.metadata.tenant;
 
 import dev.anvil.model.Quota;
+import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.TenantId;
 import java.time.Instant;
 
@@ -13,7 +14,8 @@ public record TenantDetails(
         CanonicalId canonicalId,
         AccountId accountId,
         Instant created,
-        Quota quota) {
+        Quota quota,
+        RetentionLimits retentionLimits) {
     private static final int MAX_DISPLAY_NAME_CHARACTERS = 256;
     private static final int MAX_EMAIL_CHARACTERS = 320;
 

@@ -1,6 +1,7 @@
 package dev.anvil.metadata.tenant;
 
 import dev.anvil.model.Quota;
+import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.TenantId;
 import java.time.Instant;
 import java.util.UUID;
@@ -18,7 +19,9 @@ record TenantRow(
         String accountId,
         Instant created,
         @Nullable Long quotaBytes,
-        @Nullable Long quotaObjects) {
+        @Nullable Long quotaObjects,
+        @Nullable Long maxHistorySeconds,
+        @Nullable Long maxLockSeconds) {
     static TenantRow of(TenantDetails tenant) {
         return new TenantRow(
                 tenant.id().value(),
@@ -29,7 +32,9 @@ record TenantRow(
                 tenant.accountId().value(),
                 tenant.created(),
                 tenant.quota().bytes(),
-                tenant.quota().objects());
+                tenant.quota().objects(),
+                tenant.retentionLimits().historySeconds(),
+                tenant.retentionLimits().lockSeconds());
     }
 
     TenantDetails toTenant() {
@@ -41,6 +46,7 @@ record TenantRow(
                 new CanonicalId(canonicalId),
                 new AccountId(accountId),
                 created,
-                new Quota(quotaBytes, quotaObjects));
+                new Quota(quotaBytes, quotaObjects),
+                RetentionLimits.ofSeconds(maxHistorySeconds, maxLockSeconds));
     }
 }

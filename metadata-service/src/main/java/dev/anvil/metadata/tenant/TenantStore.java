@@ -7,6 +7,7 @@ import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.model.Quota;
+import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -66,7 +67,8 @@ public final class TenantStore {
                         CanonicalId.create(),
                         accountId,
                         clock.instant().truncatedTo(ChronoUnit.MILLIS),
-                        Quota.NONE));
+                        Quota.NONE,
+                        RetentionLimits.NONE));
         try {
             aggregates.insert(TenantRow.of(tenant));
         } catch (DuplicateKeyException e) {
@@ -117,21 +119,32 @@ public final class TenantStore {
             TenantDetails changed = read(get(name), change::applyTo);
             jdbc.sql("""
                             update tenant set display_name = :display, email = :email, quota_bytes = :bytes::bigint,
-                                quota_objects = :objects::bigint
+                                quota_objects = :objects::bigint, max_history_seconds = :history::bigint,
+                                max_lock_seconds = :lock::bigint
                             where tenant_id = :tenant""")
                     .param("display", changed.displayName())
                     .param("email", changed.email())
                     .param("bytes", changed.quota().bytes())
                     .param("objects", changed.quota().objects())
+                    .param("history", changed.retentionLimits().historySeconds())
+                    .param("lock", changed.retentionLimits().lockSeconds())
                     .param("tenant", changed.id().value())
                     .update();
+            jdbc.sql("""
+                            update deleted_bucket d
+                            set expires = least(expires, deleted + max_history_seconds * interval '1 second')
+                            from tenant t
+                            where t.tenant_id = ? and d.tenant_id = t.tenant_id and max_history_seconds is not null""").param(changed.id().value()).update();
             // Gateways cache the tenant with its apps and buckets.
             notifier.everythingChanged();
             return changed;
         });
     }
 
-    /** Deletes the tenant with its identities and policies. Fails while it has buckets or the last super-admin. */
+    /**
+     * Deletes the tenant with its identities, policies and deleted buckets. Fails while it has buckets or the last
+     * super-admin.
+     */
     public void delete(TenantName name) {
         transactions.executeWithoutResult(_ -> {
             UUID id = jdbc.sql("select tenant_id from tenant where name = ? for update")

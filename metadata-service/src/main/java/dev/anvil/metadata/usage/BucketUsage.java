@@ -9,16 +9,26 @@ import java.sql.SQLException;
  * @param objects the number of keys whose current version is not a delete marker
  * @param versions the number of versions without delete markers
  * @param bytes the size of all versions
- * @param pendingBytes the size of parts of incomplete uploads
+ * @param pendingBytes the size of parts of incomplete uploads, and of what running archives and changes add
  * @param historyBytes the size of the deleted and overwritten objects that are still kept
- * @param snapshotBytes the part of the history that only snapshots and branches keep
+ * @param snapshotBytes the part of the history that snapshots and branches keep
+ * @param metadataBytes what the rows in the catalogue count, without those of history that can be deleted early
+ * @param historyMetadataBytes what the rows of that history count
  */
 public record BucketUsage(
-        long objects, long versions, long bytes, long pendingBytes, long historyBytes, long snapshotBytes) {
-    public static final BucketUsage ZERO = new BucketUsage(0, 0, 0, 0, 0, 0);
+        long objects,
+        long versions,
+        long bytes,
+        long pendingBytes,
+        long historyBytes,
+        long snapshotBytes,
+        long metadataBytes,
+        long historyMetadataBytes) {
+    public static final BucketUsage ZERO = new BucketUsage(0, 0, 0, 0, 0, 0, 0, 0);
 
     /** The columns that all tables of usage have. */
-    static final String COLUMNS = "objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes";
+    static final String COLUMNS =
+            "objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes, metadata_bytes, history_metadata_bytes";
 
     static final String SUMS = COLUMNS.replaceAll("\\w+", "sum($0) as $0");
 
@@ -29,12 +39,19 @@ public record BucketUsage(
                 row.getLong("bytes"),
                 row.getLong("pending_bytes"),
                 row.getLong("history_bytes"),
-                row.getLong("snapshot_bytes"));
+                row.getLong("snapshot_bytes"),
+                row.getLong("metadata_bytes"),
+                row.getLong("history_metadata_bytes"));
     }
 
     /** Returns the size of everything that the bucket keeps. */
     public long totalBytes() {
-        return bytes + pendingBytes + historyBytes;
+        return bytes + pendingBytes + historyBytes + metadataBytes + historyMetadataBytes;
+    }
+
+    /** Returns the part that is never deleted early, and for which quotas therefore refuse writes. */
+    public long bytesForQuota() {
+        return bytes + pendingBytes + snapshotBytes + metadataBytes;
     }
 
     public BucketUsage plus(BucketUsage other) {
@@ -44,6 +61,8 @@ public record BucketUsage(
                 bytes + other.bytes,
                 pendingBytes + other.pendingBytes,
                 historyBytes + other.historyBytes,
-                snapshotBytes + other.snapshotBytes);
+                snapshotBytes + other.snapshotBytes,
+                metadataBytes + other.metadataBytes,
+                historyMetadataBytes + other.historyMetadataBytes);
     }
 }

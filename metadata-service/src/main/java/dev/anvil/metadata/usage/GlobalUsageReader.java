@@ -7,6 +7,7 @@ import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,31 +20,43 @@ public final class GlobalUsageReader {
     private final RegionName ownRegion;
     private final Optional<RegionalUsageStore> localUsage;
     private final ReportedUsageRows reported;
+    private final OwnedBucketRows owned;
 
     GlobalUsageReader(
             BucketStore buckets,
             RegionName ownRegion,
             Optional<RegionalUsageStore> localUsage,
-            ReportedUsageRows reported) {
+            ReportedUsageRows reported,
+            OwnedBucketRows owned) {
         this.buckets = buckets;
         this.ownRegion = ownRegion;
         this.localUsage = localUsage;
         this.reported = reported;
+        this.owned = owned;
     }
 
     public BucketUsage of(BucketName name) {
-        return of(List.of(buckets.get(name)));
+        Bucket bucket = buckets.get(name);
+        return of(Map.of(bucket.id(), bucket.region()));
     }
 
+    /** Includes the deleted buckets that can be brought back. */
     public BucketUsage of(TenantId tenant) {
-        return of(buckets.ofTenant(tenant));
+        return of(owned.of(tenant));
     }
 
-    public BucketUsage of(List<Bucket> bucketList) {
-        Map<Boolean, List<BucketId>> byLocality = bucketList.stream()
+    /** Returns the usage of the other buckets of the same tenant. */
+    public BucketUsage besides(Bucket bucket) {
+        Map<BucketId, RegionName> others = new HashMap<>(owned.of(bucket.tenant()));
+        others.remove(bucket.id());
+        return of(others);
+    }
+
+    private BucketUsage of(Map<BucketId, RegionName> regions) {
+        Map<Boolean, List<BucketId>> byLocality = regions.entrySet().stream()
                 .collect(Collectors.partitioningBy(
-                        bucket -> localUsage.isPresent() && bucket.region().equals(ownRegion),
-                        Collectors.mapping(Bucket::id, Collectors.toList())));
+                        bucket -> localUsage.isPresent() && bucket.getValue().equals(ownRegion),
+                        Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
         List<BucketId> local = byLocality.getOrDefault(true, List.of());
         List<BucketId> remote = byLocality.getOrDefault(false, List.of());
         BucketUsage sum = remote.isEmpty() ? BucketUsage.ZERO : reported.of(remote);

@@ -14,10 +14,7 @@ public final class RegionalUsageStore {
     private static final int ROWS_PER_BATCH = 10_000;
     private static final int MAX_BATCHES = 100;
 
-    private static final String CURRENT = """
-            select %1$s from (
-                select %2$s from bucket_usage where bucket_id = any (?)
-                union all select %2$s from usage_delta where bucket_id = any (?)) as change""".formatted(BucketUsage.SUMS, BucketUsage.COLUMNS);
+    private static final String CURRENT = "select " + BucketUsage.SUMS + " from usage_of(?)";
 
     private final RegionalDatabase database;
 
@@ -29,15 +26,18 @@ public final class RegionalUsageStore {
     public BucketUsage of(List<BucketId> buckets) {
         UUID[] ids = buckets.stream().map(BucketId::value).toArray(UUID[]::new);
         return database.statement(jdbc -> jdbc.sql(CURRENT)
-                .params(ids, ids)
+                .param(ids)
                 .query((row, _) -> BucketUsage.of(row))
                 .single());
     }
 
-    /** Returns the aggregated usage of a page of buckets, ordered by id. */
+    /** Returns the usage of a page of the buckets that were aggregated at least once, ordered by id. */
     SequencedMap<UUID, BucketUsage> aggregated(UUID after, int limit) {
         SequencedMap<UUID, BucketUsage> page = new LinkedHashMap<>();
-        database.statement(jdbc -> jdbc.sql("select * from bucket_usage where bucket_id > ? order by bucket_id limit ?")
+        database.statement(jdbc -> jdbc.sql("""
+                        select * from usage_of(array(
+                            select bucket_id from bucket_usage where bucket_id > ? order by bucket_id limit ?))
+                        order by bucket_id""")
                 .params(after, limit)
                 .query((row, _) -> page.put(row.getObject("bucket_id", UUID.class), BucketUsage.of(row)))
                 .list());

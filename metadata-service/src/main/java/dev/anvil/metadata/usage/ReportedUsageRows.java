@@ -5,10 +5,12 @@ import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.SequentialScanExecutor;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.TenantId;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The usage of buckets that regions report to the global catalogue, a few seconds old. */
@@ -37,7 +39,7 @@ public final class ReportedUsageRows {
     public List<TenantUsageRow> largestTenants(int limit) {
         return sequentialScans.read(jdbc -> jdbc.sql("""
                         select tenant.name, %s
-                        from reported_usage join bucket using (bucket_id) join tenant using (tenant_id)
+                        from reported_usage join owned_bucket using (bucket_id) join tenant using (tenant_id)
                         group by tenant.name order by sum(bytes) desc limit ?""".formatted(BucketUsage.SUMS))
                 .param(limit)
                 .query((row, _) -> new TenantUsageRow(row.getString(1), BucketUsage.of(row)))
@@ -58,21 +60,35 @@ public final class ReportedUsageRows {
                 .list());
     }
 
+    /** A bucket, which may be deleted, with the quotas of bytes that apply to it. */
+    public record LimitedBucket(
+            BucketId id,
+            TenantId tenant,
+            @Nullable Long quota,
+            @Nullable Long tenantQuota) {}
+
     /**
      * Returns the buckets of a region whose history could be shorter, and exceeds their quota or their tenant's. That
      * with the largest history is first, so that it does not displace the history of others.
      */
-    public List<BucketId> withHistoryOverQuota(RegionName region, int limit) {
+    public List<LimitedBucket> withHistoryOverQuota(RegionName region, int limit) {
         return sequentialScans.read(jdbc -> jdbc.sql("""
-                        select bucket_id from (
-                            select bucket_id, b.region, u.history_bytes - u.snapshot_bytes as droppable,
+                        select bucket_id, tenant_id, quota, tenant_quota from (
+                            select bucket_id, tenant_id, b.region, b.quota_bytes as quota, t.quota_bytes as tenant_quota,
+                                u.history_bytes - u.snapshot_bytes + u.history_metadata_bytes as droppable,
                                 total > b.quota_bytes or sum(total) over (partition by tenant_id) > t.quota_bytes as exceeds
-                            from reported_usage u join bucket b using (bucket_id) join tenant t using (tenant_id)
-                                cross join lateral (select u.bytes + u.pending_bytes + u.history_bytes as total) s
+                            from reported_usage u join owned_bucket b using (bucket_id) join tenant t using (tenant_id)
+                                cross join lateral (
+                                    select u.bytes + u.pending_bytes + u.history_bytes + u.metadata_bytes
+                                        + u.history_metadata_bytes as total) s
                             where b.quota_bytes is not null or t.quota_bytes is not null) as limited
                         where region = ? and droppable > 0 and exceeds order by droppable desc limit ?""")
                 .params(region.value(), limit)
-                .query((row, _) -> new BucketId(row.getObject(1, UUID.class)))
+                .query((row, _) -> new LimitedBucket(
+                        new BucketId(row.getObject(1, UUID.class)),
+                        new TenantId(row.getObject(2, UUID.class)),
+                        row.getObject(3, Long.class),
+                        row.getObject(4, Long.class)))
                 .list());
     }
 
@@ -87,6 +103,11 @@ public final class ReportedUsageRows {
                 after = page.lastEntry().getKey();
             }
         } while (page.size() == PAGE_SIZE);
+        int _ = sequentialScans.read(jdbc -> jdbc.sql("""
+                        delete from reported_usage where bucket_id = any (array(
+                            select bucket_id from reported_usage u
+                            where not exists (select from owned_bucket b where b.bucket_id = u.bucket_id)
+                            limit 10000 for update skip locked))""").update());
     }
 
     private void write(Map<UUID, BucketUsage> usages) {
@@ -94,9 +115,10 @@ public final class ReportedUsageRows {
                         insert into reported_usage (bucket_id, %1$s, at)
                         select said.*, now()
                         from unnest(
-                                ?::uuid[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bigint[])
+                                ?::uuid[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bigint[],
+                                ?::bigint[], ?::bigint[])
                             as said (bucket_id, %1$s)
-                            join bucket using (bucket_id)
+                        where bucket_id in (select bucket_id from owned_bucket)
                         order by said.bucket_id
                         on conflict (bucket_id) do update set (%1$s, at) = (%2$s, excluded.at)
                         where (%3$s) is distinct from (%2$s)""".formatted(
@@ -110,7 +132,11 @@ public final class ReportedUsageRows {
                         usages.values().stream().map(BucketUsage::bytes).toArray(Long[]::new),
                         usages.values().stream().map(BucketUsage::pendingBytes).toArray(Long[]::new),
                         usages.values().stream().map(BucketUsage::historyBytes).toArray(Long[]::new),
-                        usages.values().stream().map(BucketUsage::snapshotBytes).toArray(Long[]::new))
+                        usages.values().stream().map(BucketUsage::snapshotBytes).toArray(Long[]::new),
+                        usages.values().stream().map(BucketUsage::metadataBytes).toArray(Long[]::new),
+                        usages.values().stream()
+                                .map(BucketUsage::historyMetadataBytes)
+                                .toArray(Long[]::new))
                 .update();
     }
 }

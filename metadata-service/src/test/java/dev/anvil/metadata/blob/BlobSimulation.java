@@ -83,7 +83,8 @@ final class BlobSimulation {
 
     /** Takes references to the blobs of deleted objects, while the history may expire between its steps. */
     private void undelete(Deque<Step> rest) {
-        RestoreAndMergeExecutor changes = new RestoreAndMergeExecutor(catalogue.database, RegionalCatalogue.RULES);
+        RestoreAndMergeExecutor changes =
+                new RestoreAndMergeExecutor(catalogue.database, RegionalCatalogue.RULES, Optional.empty());
         BucketId bucket = state.bucket();
         UUID change = changes.start(RestoreOrMergeRequest.undelete(bucket, null, "", false), null);
         rest.add(_ -> changes.await(bucket, change, Duration.ofMillis(1)));

@@ -2,6 +2,7 @@ package dev.anvil.metadata.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.metadata.Invariants;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.model.task.TaskType;
 import java.util.Collections;
@@ -138,6 +139,40 @@ class SchemaIT {
                 .as("the revocation of the earlier release")
                 .isOne();
         assertThat(jdbc.sql("select from inline_policy").query().listOfRows()).isEmpty();
+    }
+
+    @Test
+    void rowsOfAnEarlierSchemaAreCounted() {
+        TestPostgres database = TestPostgres.empty();
+        Flyway.configure()
+                .dataSource(database.dataSource())
+                .locations("classpath:db/regional")
+                .repeatableSqlMigrationPrefix("none")
+                .target("14")
+                .load()
+                .migrate();
+        JdbcClient jdbc = JdbcClient.create(database.dataSource());
+        jdbc.sql("""
+                insert into bucket (bucket_id, versioning, cut) values (gen_random_uuid(), 0, now());
+                insert into snapshot select bucket_id, 'kept', cut from bucket;
+                insert into object_version (
+                    bucket_id, version_id, commit_id, size, ordinal, modified, part_count, latest, delete_marker, copied,
+                    key, etag)
+                select bucket_id, bucket_id, gen_random_uuid(), 7, 1, cut, 0, true, false, false, key, ''
+                from bucket, unnest('{a,b,c}'::text[]) as key;
+                with gone as (delete from object_version o where key > 'a' returning o::object_version as v)
+                insert into object_history (bucket_id, since, until, key, version)
+                select (v).bucket_id, (v).modified, now() + interval '1 second', (v).key, v from gone;
+                insert into bucket_usage select bucket_id, 1, 1, 7, 0, 14 from bucket""").update();
+
+        Schema.REGIONAL.migrate(database.dataSource());
+
+        assertThat(jdbc.sql("select review_holds(bucket_id, 1, '0') from bucket, generate_series(1, 4)")
+                        .query(Boolean.class)
+                        .list())
+                .containsExactly(true, true, true, false);
+        Invariants.hold(jdbc);
+        Invariants.holdsAreExact(jdbc);
     }
 
     @Test

@@ -51,7 +51,7 @@ final class HistoryFixture implements AutoCloseable {
 
     HistoryFixture(RegionalCatalogue catalogue) {
         this.catalogue = catalogue;
-        changes = new RestoreAndMergeExecutor(catalogue.database, RegionalCatalogue.RULES);
+        changes = new RestoreAndMergeExecutor(catalogue.database, RegionalCatalogue.RULES, Optional.empty());
         snapshots = new BucketSnapshotStore(catalogue.database, InstantSource.system());
         histories =
                 new BucketHistoryStore(catalogue.database, RegionalCatalogue.WITHOUT_HISTORY, RegionalCatalogue.RULES);

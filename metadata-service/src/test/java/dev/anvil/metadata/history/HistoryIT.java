@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -192,12 +193,12 @@ class HistoryIT {
         BlobId second = CATALOGUE.get(bucket, "k").blobs().findFirst().orElseThrow();
         CATALOGUE.delete(bucket, "k");
         assertThat(CATALOGUE.reclaims()).doesNotContain(second);
-        assertThat(usage()).isEqualTo(new BucketUsage(0, 0, 0, 0, 30, 0));
+        assertThat(usage()).isEqualTo(new BucketUsage(0, 0, 0, 0, 30, 10, 1_025, 1_025));
 
         HISTORY.histories.setRetention(bucket, Duration.ZERO);
 
         assertThat(CATALOGUE.reclaims()).contains(second);
-        assertThat(usage()).isEqualTo(new BucketUsage(0, 0, 0, 0, 10, 10));
+        assertThat(usage()).isEqualTo(new BucketUsage(0, 0, 0, 0, 10, 10, 1_025, 0));
         assertThat(HISTORY.sizes(snapshot)).isEqualTo(Map.of("k", 10L));
         refused(RefusalReason.INVALID_ARGUMENT, () -> HISTORY.sizes(past));
         refused(RefusalReason.BUCKET_NOT_EMPTY, () -> CATALOGUE.buckets.markDeletedIfEmpty(bucket));
@@ -365,37 +366,39 @@ class HistoryIT {
     }
 
     @Test
-    void theOldestHistoryOfAllBucketsIsDroppedFirst() {
+    void theOldestRowsOfTheLargestHistoryAreDroppedFirst() {
         try (HistoryFixture alone = new HistoryFixture()) {
+            HistoryEviction eviction =
+                    new HistoryEviction(alone.catalogue.database, alone.catalogue.expiry, Optional.empty());
             List<BucketId> buckets = List.of(alone.bucket(Versioning.OFF), alone.bucket(Versioning.OFF));
             for (int i = 0; i < 6; i++) {
-                alone.catalogue.put(buckets.get(i % 2), "k" + i, 100);
-                alone.catalogue.delete(buckets.get(i % 2), "k" + i);
+                alone.catalogue.put(buckets.get(Math.min(i, 1)), "k" + i, 100);
+                alone.catalogue.delete(buckets.get(Math.min(i, 1)), "k" + i);
             }
 
             PostRestoreDeletionHalt halt = new PostRestoreDeletionHalt(alone.catalogue.database);
             halt.noteSeenEpoch(halt.state().epoch() + 1);
-            assertThat(alone.catalogue.expiry.dropOldest(250))
+            assertThat(eviction.dropOldest(250))
                     .as("while no shards are deleted")
-                    .isEqualTo(new HistoryExpiry.Dropped(0, true));
+                    .isEqualTo(new HistoryEviction.Dropped(0, true));
             halt.resume();
 
-            assertThat(alone.catalogue.expiry.dropOldest(250)).isEqualTo(new HistoryExpiry.Dropped(300, false));
+            assertThat(eviction.dropOldest(250)).isEqualTo(new HistoryEviction.Dropped(300, false));
             assertThat(alone.catalogue
                             .jdbc
                             .sql("select key from object_history")
                             .query(String.class)
                             .list())
-                    .containsExactlyInAnyOrder("k3", "k4", "k5");
+                    .containsExactlyInAnyOrder("k0", "k4", "k5");
 
             alone.catalogue.usage.aggregate();
-            alone.catalogue.expiry.makeRoomForDeletions();
+            eviction.makeRoomForDeletions();
             alone.catalogue.put(buckets.getFirst(), "k6", 100);
             alone.catalogue.delete(buckets.getFirst(), "k6");
-            alone.catalogue.expiry.makeRoomForDeletions();
-            alone.catalogue.expiry.makeRoomForDeletions();
+            eviction.makeRoomForDeletions();
+            eviction.makeRoomForDeletions();
 
-            assertThat(alone.catalogue.expiry.dropOldest(1_000)).isEqualTo(new HistoryExpiry.Dropped(300, true));
+            assertThat(eviction.dropOldest(1_000)).isEqualTo(new HistoryEviction.Dropped(300, true));
         }
     }
 
@@ -539,8 +542,14 @@ class HistoryIT {
         CATALOGUE.put(branch, "added", 30);
         CATALOGUE.put(branch, "empty", 0);
         CATALOGUE.delete(branch, "deleted");
+        // The bucket has three rows, and the merge stages four.
+        long metadata = 7 * 1_024L
+                + String.join("", "replaced", "deleted", "meanwhile", "replaced", "added", "empty", "deleted")
+                        .length();
         UUID change = HISTORY.changes.start(
-                RestoreOrMergeRequest.merge(bucket, branch, false), null, new Quota(bytes, objects));
+                RestoreOrMergeRequest.merge(bucket, branch, false),
+                null,
+                new Quota(bytes == null ? null : bytes + metadata, objects));
         CATALOGUE.put(bucket, "meanwhile", 10);
         Map<String, Long> before = HISTORY.sizes(bucket);
 

@@ -36,9 +36,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes random operations, and compares the present and every remembered past state of all buckets with a model.
- * Restores and merges advance in small steps between the other operations. {@code -Danvil.history.runs=N} sets the
- * number of runs.
+ * Executes random operations, and compares the present and every remembered past state of all buckets with a model, and
+ * the usage with a full count. Restores and merges advance in small steps between the other operations. {@code
+ * -Danvil.history.runs=N} sets the number of runs.
  */
 @RunsIn({Level.CI, Level.MODELS})
 class HistoryModelIT {
@@ -144,6 +144,10 @@ class HistoryModelIT {
                 catalogue.buckets.setVersioning(root.id, root.versioning);
             }
             act(bucket);
+            if (step % 10 == 0) {
+                Invariants.hold(catalogue);
+                Invariants.holdsAreExact(catalogue.jdbc);
+            }
             compare(bucket.id, bucket.state());
             compareUndeletion(bucket);
             ModelBucket other = any(buckets);
@@ -156,7 +160,7 @@ class HistoryModelIT {
 
     private void act(ModelBucket bucket) {
         String key = any(KEYS);
-        switch (random.nextInt(24)) {
+        switch (random.nextInt(26)) {
             case 0, 1, 2, 3 -> {
                 catalogue.put(bucket.id, key, ++counter);
                 bucket.write(key, new Content(counter, counter, ""));
@@ -196,8 +200,18 @@ class HistoryModelIT {
             }
             case 15, 16 -> startRestore(bucket);
             case 17, 18 -> startMerge(bucket);
+            case 19, 20 -> deleteOldestVersion(bucket, key);
             default ->
                 buckets.forEach(each -> IntStream.range(0, random.nextInt(5)).forEach(_ -> advance(each)));
+        }
+    }
+
+    private void deleteOldestVersion(ModelBucket bucket, String key) {
+        if (bucket.change == null && bucket.versionsOf(key).size() > 1) {
+            catalogue.database.call("""
+                    select delete_object(bucket_id, key, version_id, null, null, null, null, '30s', false)
+                    from (select * from object_version where bucket_id = ? and key = ? order by ordinal limit 1) as o""", bucket.id.value(), key);
+            bucket.versionsOf(key).removeLast();
         }
     }
 

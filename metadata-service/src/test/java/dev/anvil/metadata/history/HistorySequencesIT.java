@@ -281,10 +281,10 @@ class HistorySequencesIT {
         BucketId bucket = history.bucket(Versioning.OFF);
         catalogue.put(bucket, "key", 1);
         BucketId branch = history.branch(bucket);
-        catalogue.put(branch, "key", 100);
+        catalogue.put(branch, "key", 10_000);
         catalogue.put(branch, "other", 2);
-        UUID change =
-                history.changes.start(RestoreOrMergeRequest.merge(bucket, branch, false), null, new Quota(10L, null));
+        UUID change = history.changes.start(
+                RestoreOrMergeRequest.merge(bucket, branch, false), null, new Quota(2_000L, null));
         history.changes.advance(change, 10, Duration.ZERO);
 
         history.histories.purge(bucket, KEY);

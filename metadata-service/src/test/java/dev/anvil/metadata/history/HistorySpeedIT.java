@@ -56,7 +56,10 @@ class HistorySpeedIT {
                 select ('00000000000070008' || lpad(to_hex(i), 15, '0'))::uuid, 1, now(), :sharing, 262144, 1, 0, 1,
                     decode(repeat('00000000000070008000000000000001', 2), 'hex')
                 from generate_series(:first, :last, :sharing) as i
-            ), usage as (insert into usage_delta select :bucket, n, n, n, 0 from (select :last - :first + 1 as n) as one)
+            ), usage as (
+                insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, metadata_bytes)
+                select :bucket, n, n, n, 0, n * metadata_size('00000/000', null, null)
+                from (select :last - :first + 1 as n) as one)
             insert into object_version (
                 bucket_id, version_id, commit_id, blob_id, size, ordinal, modified, part_count, latest, delete_marker,
                 copied, key, etag)
@@ -77,7 +80,10 @@ class HistorySpeedIT {
                 select blob_id, 2, now(), 1, 262144, 1, 0, 1, decode(repeat('00000000000070008000000000000001', 2), 'hex')
                 from changed where not deleted
             ), usage as (
-                insert into usage_delta select :bucket, count(*), count(*), 2 * count(*), 0 from changed where not deleted)
+                insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, metadata_bytes)
+                select :bucket, count(blob_id), count(blob_id), 2 * count(blob_id), 0,
+                    sum(metadata_size('00000/000', null, null) + (i % 10 = 1)::integer)
+                from changed)
             insert into object_version (
                 bucket_id, version_id, commit_id, blob_id, size, ordinal, modified, part_count, latest, delete_marker,
                 copied, key, etag)

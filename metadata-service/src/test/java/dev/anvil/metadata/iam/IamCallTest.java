@@ -9,6 +9,7 @@ import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.Quota;
+import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.TenantId;
 import java.time.Instant;
 import java.util.HashMap;
@@ -26,7 +27,8 @@ class IamCallTest {
             new CanonicalId("c".repeat(64)),
             new AccountId("123456789012"),
             Instant.EPOCH,
-            new Quota(null, null));
+            new Quota(null, null),
+            RetentionLimits.NONE);
 
     @Test
     void refusesAParameterThatTheActionDidNotRead() {

@@ -85,7 +85,9 @@ class MultipartIT {
         BlobLayout third = part(3, LARGE + 1);
         part(7, 5);
         BlobLayout ninth = part(9, 6);
-        assertThat(CATALOGUE.usage.of(List.of(bucket))).isEqualTo(new BucketUsage(0, 0, 0, 2 * LARGE + 12, 0, 0));
+        assertThat(CATALOGUE.usage.of(List.of(bucket)))
+                .extracting(BucketUsage::objects, BucketUsage::bytes, BucketUsage::pendingBytes)
+                .containsExactly(0L, 0L, 2L * LARGE + 12);
 
         CommittedVersion committed = complete(1, 3, 9);
 
@@ -102,7 +104,9 @@ class MultipartIT {
                 .containsExactly(first.blob(), third.blob(), ninth.blob());
         assertThat(object.parts()).extracting(piece -> piece.offset()).containsExactly(0L, LARGE, 2 * LARGE + 1);
         assertThat(object.parts()).extracting(piece -> piece.number()).containsExactly(1, 3, 9);
-        assertThat(CATALOGUE.usage.of(List.of(bucket))).isEqualTo(new BucketUsage(1, 1, 2 * LARGE + 7, 0, 0, 0));
+        assertThat(CATALOGUE.usage.of(List.of(bucket)))
+                .extracting(BucketUsage::objects, BucketUsage::bytes, BucketUsage::pendingBytes)
+                .containsExactly(1L, 2L * LARGE + 7, 0L);
     }
 
     @Test

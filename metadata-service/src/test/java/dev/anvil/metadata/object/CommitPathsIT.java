@@ -9,6 +9,7 @@ import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.AppId;
 import dev.anvil.model.BucketId;
@@ -17,6 +18,7 @@ import dev.anvil.model.ObjectKey;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -54,6 +56,28 @@ class CommitPathsIT {
 
         assertThat(row(alone)).isEqualTo(row(general));
         assertThat(row(batched)).isEqualTo(row(general));
+    }
+
+    @Test
+    void allPathsCountWhatASnapshotHolds() {
+        try (RegionalCatalogue own = new RegionalCatalogue()) {
+            BucketId bucket = own.bucket(Versioning.OFF);
+            List.of("general", "alone", "batched").forEach(key -> own.put(bucket, key, 10));
+            own.database.call("select create_snapshot(?, 'kept', null)", bucket.value());
+
+            for (int round = 0; round < 2; round++) {
+                own.commits.commit(commit(bucket, "general", RegionalCatalogue.ifNoneMatch("other")));
+                own.commits.commit(commit(bucket, "alone", WritePreconditions.NONE));
+                own.commits
+                        .batchedCommits()
+                        .executeBatch(List.of(
+                                RegionalCatalogue.commit(bucket, "other", 3),
+                                commit(bucket, "batched", WritePreconditions.NONE)));
+            }
+
+            assertThat(own.usage.of(List.of(bucket)).snapshotBytes()).isEqualTo(30);
+            Invariants.hold(own);
+        }
     }
 
     private static ObjectCommit commit(BucketId bucket, String key, WritePreconditions conditions) {

@@ -48,6 +48,9 @@ import org.junit.jupiter.api.Test;
 
 /** Branches and deleted buckets, which concern both databases. */
 class BucketHistoryIT {
+    /** The metadata of an object with a key of one character. */
+    private static final long ROW = 1_025;
+
     private final RunningService service = RunningService.shared();
     private final HistoryServiceGrpc.HistoryServiceBlockingStub history =
             HistoryServiceGrpc.newBlockingStub(service.channel());
@@ -145,7 +148,7 @@ class BucketHistoryIT {
         for (int i = 0; i < 5; i++) {
             service.bean(ObjectVersionCommitter.class).commit(RegionalCatalogue.commit(id, "k", 100));
         }
-        service.bean(BucketStore.class).setQuota(new BucketName(name), new QuotaChange(450L, null));
+        service.bean(BucketStore.class).setQuota(new BucketName(name), new QuotaChange(450 + 4 * ROW, null));
         RegionalUsageStore usage = service.bean(RegionalUsageStore.class);
         usage.aggregate();
         service.bean(ReportedUsageRows.class).report(usage);
@@ -171,11 +174,11 @@ class BucketHistoryIT {
         UndeleteRequest request =
                 UndeleteRequest.newBuilder().setBucket(name).setTenantId(tenant).build();
 
-        setQuotas(99, 150);
-        assertThat(Refusals.of(() -> undeleteObjects(request)).message()).contains("requested: 100, free: 99");
-        setQuotas(100, 148);
-        assertThat(Refusals.of(() -> undeleteObjects(request)).message()).contains("requested: 100, free: 98");
-        setQuotas(100, 150);
+        setQuotas(99 + ROW, 150 + 2 * ROW);
+        assertThat(Refusals.of(() -> undeleteObjects(request)).message()).contains("with metadata: 1125, free: 1124");
+        setQuotas(100 + ROW, 148 + 2 * ROW);
+        assertThat(Refusals.of(() -> undeleteObjects(request)).message()).contains("with metadata: 1125, free: 1123");
+        setQuotas(100 + ROW, 150 + 2 * ROW);
         assertThat(undeleteObjects(request).getAdded()).isEqualTo(1);
     }
 

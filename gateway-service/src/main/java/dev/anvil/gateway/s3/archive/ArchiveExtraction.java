@@ -125,7 +125,7 @@ public final class ArchiveExtraction {
         Bucket bucket = request.bucket();
         requireSupported(request);
         Set<Checksum.Algorithm> checksums = UploadHeaderValidator.checksums(context.body());
-        BucketId staging = stagingBuckets.create();
+        BucketId staging = stagingBuckets.create(bucket.id());
         BodyDigests digests;
         try {
             BodyStream body = context.body().open(checksums);
@@ -140,7 +140,7 @@ public final class ArchiveExtraction {
                     staging,
                     bucket,
                     BucketObjectLock.of(bucket)
-                            .flatMap(lock -> lock.retention(clock.instant()))
+                            .flatMap(lock -> lock.retention(bucket, clock.instant()))
                             .orElse(null),
                     context.caller().description());
         } catch (ServiceFailure e) {
@@ -175,6 +175,7 @@ public final class ArchiveExtraction {
                     "The files of an archive can only get the default retention of the bucket.");
         }
         ObjectMetadataHeaders.of(context.headers());
+        BucketObjectLock.of(request.bucket()).ifPresent(lock -> lock.retention(request.bucket(), clock.instant()));
         keys.forNewObject(context.headers(), request.bucket());
         acls.ofNewObject(context, request.bucket());
         UploadHeaderValidator.checksums(context.body());
@@ -195,7 +196,6 @@ public final class ArchiveExtraction {
         String prefix = folder.isEmpty() || folder.endsWith("/") ? folder : folder + "/";
         SequencedMap<ObjectKey, Future<?>> running = new LinkedHashMap<>();
         CpuTimeSlicer slice = new CpuTimeSlicer();
-        QuotaGuard.Batch quota = quotas.startBatch(request.bucket());
         try (ArchiveReader archive = new ArchiveReader(body);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Optional<ArchiveReader.File> next = archive.next(); next.isPresent(); next = archive.next()) {
@@ -203,7 +203,7 @@ public final class ArchiveExtraction {
                 ArchiveReader.File file = next.get();
                 ObjectKey key = keyOf(request.bucket(), prefix + file.name());
                 access.authorize(new S3Request.OfObject(context, request.bucket(), key));
-                quota.admit(file.size());
+                quotas.admit(request.bucket(), 1, file.size());
                 // The last of several files with the same name must be stored last.
                 boolean alone = file.size() > MAX_SMALL_BYTES || running.containsKey(key);
                 awaitAllBut(alone ? 0 : MAX_CONCURRENT - 1, running);
@@ -224,6 +224,7 @@ public final class ArchiveExtraction {
     }
 
     private record NewObject(
+            Bucket target,
             BucketId staging,
             ObjectKey key,
             ObjectAttributes attributes,
@@ -244,6 +245,7 @@ public final class ArchiveExtraction {
                         dataKey.map(NewObjectDataKey::encryption).orElse(null)))
                 .withAcl(acls.ofNewObject(context, request.bucket()));
         return new NewObject(
+                request.bucket(),
                 staging,
                 key,
                 attributes,
@@ -284,7 +286,7 @@ public final class ArchiveExtraction {
                     WritePreconditions.NONE,
                     object.writer(),
                     null);
-            return contents.commit(content, () -> objects.commit(commit));
+            return contents.commit(object.target(), content, () -> objects.commit(commit));
         }
     }
 

@@ -44,6 +44,8 @@ final class BucketObjectLockOperations implements S3OperationProvider {
             throw new S3ErrorException(S3ErrorCode.MISSING_REQUEST_BODY);
         }
         BucketObjectLock lock = BucketObjectLock.parse(document);
+        // Refuses a default that exceeds the limit of the tenant.
+        var _ = lock.retention(request.bucket(), request.context().received());
         if (settings.current(request).versioning() != Versioning.ENABLED) {
             throw new S3ErrorException(
                     S3ErrorCode.INVALID_BUCKET_STATE,

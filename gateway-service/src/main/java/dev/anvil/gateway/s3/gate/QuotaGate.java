@@ -5,20 +5,16 @@ import dev.anvil.gateway.s3.AuthorizedRequestCheck;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.archive.ArchiveExtraction;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
 /**
- * Checks the quota before an upload. Copies and bodies without a declared length are accepted unless the quota is
- * exhausted.
+ * Checks the quota before an upload. Copies and bodies without a declared length pass unless the quota is exhausted;
+ * what they write is checked before its commit.
  */
 @Component
 @Order(3)
 final class QuotaGate implements AuthorizedRequestCheck {
-    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
-
     private final QuotaGuard guard;
 
     QuotaGate(QuotaGuard guard) {
@@ -49,14 +45,6 @@ final class QuotaGate implements AuthorizedRequestCheck {
     }
 
     private static long length(S3RequestContext context) {
-        return number(context.header("x-amz-decoded-content-length"))
-                .or(() -> number(context.header("content-length")))
-                .orElse(1L);
-    }
-
-    private static Optional<Long> number(Optional<String> text) {
-        return text.map(String::strip)
-                .filter(digits -> NUMBER.matcher(digits).matches())
-                .map(Long::valueOf);
+        return context.body().length().orElse(1);
     }
 }

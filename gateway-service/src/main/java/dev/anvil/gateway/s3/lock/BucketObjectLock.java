@@ -84,14 +84,19 @@ public record BucketObjectLock(@Nullable DefaultRetention rule) {
         }
     }
 
-    /** Returns the retention of an object that is created now. */
-    public Optional<Retention> retention(Instant now) {
-        return Optional.ofNullable(rule)
+    /**
+     * Returns the retention of an object that is created now. Throws if it exceeds the limit of the tenant, because a
+     * shorter one would protect less than the bucket promises.
+     */
+    public Optional<Retention> retention(Bucket bucket, Instant now) {
+        Optional<Retention> retention = Optional.ofNullable(rule)
                 .map(defaultRetention -> new Retention(
                         defaultRetention.mode(),
                         now.atOffset(ZoneOffset.UTC)
                                 .plus(defaultRetention.period())
                                 .toInstant()));
+        retention.ifPresent(lock -> bucket.quotas().requireLockAllowed(lock.until(), now));
+        return retention;
     }
 
     /** Returns the document that is stored and returned. */

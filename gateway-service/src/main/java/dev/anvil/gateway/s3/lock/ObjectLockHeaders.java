@@ -54,13 +54,16 @@ public final class ObjectLockHeaders {
         if (lock.isEmpty()) {
             return ObjectLockAndEncryption.NONE;
         }
+        if (requestedRetention.isPresent()) {
+            bucket.quotas().requireLockAllowed(requestedRetention.get().until(), now);
+            return new ObjectLockAndEncryption(requestedRetention.get(), legalHold, null);
+        }
         // Of a replica, the retention may have been removed.
         Optional<Retention> defaultRetention =
                 ReplicaHeaders.areIn(headers) && headers.contains(ReplicaHeaders.RETENTION_CHANGED)
                         ? Optional.empty()
-                        : lock.get().retention(now);
-        return new ObjectLockAndEncryption(
-                requestedRetention.or(() -> defaultRetention).orElse(null), legalHold, null);
+                        : lock.get().retention(bucket, now);
+        return new ObjectLockAndEncryption(defaultRetention.orElse(null), legalHold, null);
     }
 
     private static Optional<Retention> retention(RequestHeaders headers, Instant now) {

@@ -121,6 +121,9 @@ final class AccessLogRecordFormat {
             // Not from the body, whose other headers may be invalid.
             case PUT_OBJECT, UPLOAD_PART ->
                 context.header("x-amz-decoded-content-length")
+                        .filter(_ -> context.header("x-amz-content-sha256")
+                                .orElse("")
+                                .startsWith("STREAMING-"))
                         .or(() -> context.header("content-length"))
                         .filter(length -> length.matches("[0-9]{1,18}"))
                         .orElse(NONE);

@@ -163,6 +163,7 @@ final class PartUploadOperations implements S3OperationProvider {
     /** Returns the time of the part. */
     private Instant commit(S3Request.OfObject request, int number, UncommittedContent content) {
         return writer.commit(
+                request.bucket(),
                 content,
                 () -> bucketRetry.call(
                         request.bucket(),

@@ -86,6 +86,11 @@ final class ObjectLockOperations implements S3OperationProvider {
                 .orElse(null);
         S3RequestContext authorized = access.authorizeLockChange(request, ObjectLockHeaders.ofRetention(retention));
         BucketObjectLock.require(request.bucket());
+        if (retention != null) {
+            request.bucket()
+                    .quotas()
+                    .requireLockAllowed(retention.until(), request.context().received());
+        }
         return change(
                 request,
                 new ObjectLockChange.RetentionChange(

@@ -103,6 +103,7 @@ final class PutObjectOperation implements S3OperationProvider {
                 .toStoredContent(digests);
         VersionId version = VersionId.create(clock.instant());
         CommittedVersion committed = contents.commit(
+                request.bucket(),
                 content,
                 () -> bucketRetry.call(
                         request.bucket(),

@@ -194,6 +194,7 @@ public final class ServerSideObjectCopier {
                 .with(targetKey.map(NewObjectDataKey::encryption).orElse(null)));
         VersionId version = VersionId.create(clock.instant());
         return contents.commit(
+                target.bucket(),
                 content,
                 () -> bucketRetry.call(
                         target.bucket(),

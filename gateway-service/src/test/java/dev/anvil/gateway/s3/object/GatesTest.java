@@ -9,6 +9,9 @@ import dev.anvil.gateway.memory.Reply;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.RetentionLimits;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,12 +33,13 @@ final class GatesTest {
     }
 
     @Test
-    void quotaCountsSnapshotsButNoOtherHistory() {
+    void quotaCountsSnapshotsAndMetadataButNoOtherHistory() {
         gateway.send("PUT", "/kept");
         gateway.buckets.limit(new BucketName("kept"), new Bucket.Quotas(new Quota(100L, null), Quota.NONE));
-        gateway.usage.everywhere = new Usage(1, 10, 5_000, 85);
+        gateway.usage.everywhere = new Usage(1, 10, 5_000, 80, 5);
 
-        assertThat(gateway.send("PUT", "/kept/a", "123456").code()).isEqualTo("QuotaExceeded");
+        assertThat(gateway.send("PUT", "/kept/a", "123456").text())
+                .contains("Snapshots and branches use 80 of these bytes, and metadata uses 5");
         assertThat(gateway.send("PUT", "/kept/a", "12345").code()).isEmpty();
     }
 
@@ -52,6 +56,55 @@ final class GatesTest {
         assertThat(reply.text())
                 .contains("bucket 'photos' would exceed its quota of 100 bytes (used: 95, requested: 7)");
         assertThat(gateway.send("GET", "/photos/dog").status()).isEqualTo(404);
+    }
+
+    @Test
+    void aFalseOrMissingLengthDoesNotPassTheQuota() {
+        assertThat(gateway.send("PUT", "/photos/dog", "bow wow", "x-amz-decoded-content-length", "0")
+                        .code())
+                .isEqualTo("QuotaExceeded");
+        assertThat(gateway.send("PUT", "/photos/dog", "bow wow", "content-length", "", "transfer-encoding", "chunked")
+                        .code())
+                .isEqualTo("QuotaExceeded");
+
+        assertThat(gateway.send("GET", "/photos/dog").status()).isEqualTo(404);
+    }
+
+    @Test
+    void objectLockKeepsToTheLimitOfTheTenant() {
+        String rule = """
+                <ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>
+                <Mode>COMPLIANCE</Mode><Days>DAYS</Days></DefaultRetention></Rule></ObjectLockConfiguration>""";
+        String late = "2100-01-01T00:00:00Z";
+        gateway.send("PUT", "/vault", "x-amz-bucket-object-lock-enabled", "true");
+        gateway.send("PUT", "/vault?object-lock", rule.replace("DAYS", "31"));
+        gateway.send("PUT", "/vault/old", "x");
+        gateway.buckets.limit(
+                new BucketName("vault"),
+                new Bucket.Quotas(Quota.NONE, Quota.NONE, new RetentionLimits(null, Duration.ofDays(30))));
+
+        assertThat(List.of(
+                        gateway.send("PUT", "/vault/new", "x"),
+                        gateway.send(
+                                "PUT",
+                                "/vault/new",
+                                "x",
+                                "x-amz-object-lock-mode",
+                                "COMPLIANCE",
+                                "x-amz-object-lock-retain-until-date",
+                                late),
+                        gateway.send(
+                                "PUT",
+                                "/vault/old?retention",
+                                "<Retention><Mode>COMPLIANCE</Mode><RetainUntilDate>" + late
+                                        + "</RetainUntilDate></Retention>"),
+                        gateway.send("PUT", "/vault?object-lock", rule.replace("DAYS", "32"))))
+                .allSatisfy(reply -> assertThat(reply.text()).contains("locks: 30d"));
+
+        assertThat(gateway.send("PUT", "/vault?object-lock", rule.replace("DAYS", "30"))
+                        .code())
+                .isEmpty();
+        assertThat(gateway.send("PUT", "/vault/new", "x").code()).isEmpty();
     }
 
     @Test

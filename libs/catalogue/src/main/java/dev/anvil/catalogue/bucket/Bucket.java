@@ -4,7 +4,9 @@ import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.TenantId;
+import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -27,9 +29,21 @@ public record Bucket(
         Instant created,
         Map<String, String> settings,
         Quotas quotas) {
-    /** The quota of the bucket, and that of its tenant for all buckets together. */
-    public record Quotas(Quota own, Quota ofTenant) {
+    /** The quota of the bucket, that of its tenant for all buckets together, and the other limits of the tenant. */
+    public record Quotas(Quota own, Quota ofTenant, RetentionLimits retention) {
         public static final Quotas NONE = new Quotas(Quota.NONE, Quota.NONE);
+
+        public Quotas(Quota own, Quota ofTenant) {
+            this(own, ofTenant, RetentionLimits.NONE);
+        }
+
+        /** Refuses a lock of a snapshot or a version that is longer than the tenant may set. */
+        public void requireLockAllowed(Instant until, Instant now) {
+            if (!retention.allowsLock(until, now)) {
+                throw ServiceFailure.invalid("a lock until " + until + " exceeds the limits of the tenant (" + retention
+                        + "): choose a shorter lock or default retention, or ask an administrator");
+            }
+        }
     }
 
     public Bucket {

@@ -4,8 +4,10 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.TenantId;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Converts buckets and their quotas to and from protobuf messages. */
 public final class BucketProtoConverter {
@@ -22,7 +24,10 @@ public final class BucketProtoConverter {
                 new RegionName(message.getRegion()),
                 Instant.ofEpochMilli(message.getCreatedMillis()),
                 message.getSettingsMap(),
-                new Bucket.Quotas(quota(message.getQuota()), quota(message.getTenantQuota())));
+                new Bucket.Quotas(
+                        quota(message.getQuota()),
+                        quota(message.getTenantQuota()),
+                        limits(message.getTenantRetentionLimits())));
     }
 
     public static dev.anvil.metadata.v1.Bucket message(Bucket bucket) {
@@ -37,6 +42,7 @@ public final class BucketProtoConverter {
                 .setOwnerName(bucket.ownerName())
                 .setQuota(message(bucket.quotas().own()))
                 .setTenantQuota(message(bucket.quotas().ofTenant()))
+                .setTenantRetentionLimits(message(bucket.quotas().retention()))
                 .putAllSettings(bucket.settings())
                 .build();
     }
@@ -50,6 +56,19 @@ public final class BucketProtoConverter {
             message.setObjects(quota.objects());
         }
         return message.build();
+    }
+
+    public static dev.anvil.metadata.v1.RetentionLimits message(RetentionLimits limits) {
+        dev.anvil.metadata.v1.RetentionLimits.Builder message = dev.anvil.metadata.v1.RetentionLimits.newBuilder();
+        Optional.ofNullable(limits.historySeconds()).ifPresent(message::setHistorySeconds);
+        Optional.ofNullable(limits.lockSeconds()).ifPresent(message::setLockSeconds);
+        return message.build();
+    }
+
+    private static RetentionLimits limits(dev.anvil.metadata.v1.RetentionLimits message) {
+        return RetentionLimits.ofSeconds(
+                message.hasHistorySeconds() ? message.getHistorySeconds() : null,
+                message.hasLockSeconds() ? message.getLockSeconds() : null);
     }
 
     private static Quota quota(dev.anvil.metadata.v1.Quota message) {

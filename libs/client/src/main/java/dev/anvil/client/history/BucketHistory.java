@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param defaultRetention whether the retention is that of the installation
  * @param earliest the earliest time that can be read and restored, apart from snapshots
  * @param now the clock of the catalogue
- * @param snapshotBytes the part of {@code historyBytes} that only snapshots and branches keep
+ * @param snapshotBytes the part of {@code historyBytes} that snapshots and branches keep
  * @param branch null unless the bucket is a branch
  * @param changes the last restores, undeletions and merges, the newest first
  */

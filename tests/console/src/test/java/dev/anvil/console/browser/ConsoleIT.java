@@ -792,6 +792,21 @@ class ConsoleIT {
     }
 
     @Test
+    void theFormOfATenantSetsItsLimits() {
+        signIn();
+        data().post("/access/tenants", "name", "restricted");
+        data().post("/admin/tenants/restricted/quota", "maxHistory", "7d", "maxLock", "");
+
+        page.navigate("/access/tenants?q=restricted");
+        page.getByLabel("Actions for restricted").click();
+        page.getByText("Change quota").click();
+
+        assertThat(page.getByLabel("Longest history")).hasValue("7 days");
+        assertThat(page.getByLabel("Longest lock")).isEmpty();
+        assertThat(page.locator("#quota")).containsText("count towards the quota");
+    }
+
+    @Test
     void filesAreFoundShownAsThumbnailsAndLinked() throws IOException {
         SampleData data = createPlainBucket("gallery", "2026/summer/notes.txt");
         data.put("gallery", "2026/summer/Lake.jpg", "image/jpeg", SampleData.photo(0));

@@ -1,0 +1,173 @@
+package dev.anvil.metadata.history;
+
+import dev.anvil.metadata.blob.PostRestoreDeletionHalt;
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.usage.OwnedBucketRows;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.TenantId;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.stereotype.Component;
+
+/**
+ * Deletes history before its retention ends, when the drives or the database have little space. Each step takes the
+ * oldest rows from the largest history of the tenant that has most history, so that a tenant cannot displace the
+ * history of others with its own (max-min fairness).
+ */
+@Component
+@ConditionalOnRegionalDatabase
+public final class HistoryEviction {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryEviction.class);
+
+    /** More than the existing and the deleted buckets of one tenant. */
+    private static final int MAX_BUCKETS = 30_000;
+
+    /** The size of the blobs that are unused now, and whether no history remains that could be deleted. */
+    public record Dropped(long bytes, boolean exhausted) {}
+
+    private enum ScarceSpace {
+        DRIVES("history_bytes - snapshot_bytes"),
+        DATABASE("history_metadata_bytes");
+
+        private final String droppableSize;
+
+        ScarceSpace(String droppableSize) {
+            this.droppableSize = droppableSize;
+        }
+    }
+
+    /** The history of a bucket that can be deleted, and the number of rows that its next step takes. */
+    private record Candidate(BucketId bucket, long size, int rows) {}
+
+    private static final class TenantHistory {
+        private final Queue<Candidate> buckets =
+                new PriorityQueue<>(Comparator.comparingLong(bucket -> -bucket.size()));
+        private long size;
+
+        void add(Candidate bucket) {
+            buckets.add(bucket);
+            size += bucket.size();
+        }
+
+        Candidate removeLargest() {
+            Candidate largest = buckets.remove();
+            size -= largest.size();
+            return largest;
+        }
+    }
+
+    private final RegionalDatabase database;
+    private final HistoryExpiry expiry;
+    private final Optional<OwnedBucketRows> owned;
+    private final PostRestoreDeletionHalt deletionHalt;
+    private Instant lastAddition = Instant.EPOCH;
+
+    HistoryEviction(RegionalDatabase database, HistoryExpiry expiry, Optional<OwnedBucketRows> owned) {
+        this.database = database;
+        this.expiry = expiry;
+        this.owned = owned;
+        this.deletionHalt = new PostRestoreDeletionHalt(database);
+    }
+
+    /**
+     * Deletes history until blobs of this size are unused, for some seconds at most. Deletes nothing while the deletion
+     * of shards is halted, because no space would become free.
+     */
+    public Dropped dropOldest(long bytes) {
+        return deletionHalt.state().isHalted() ? new Dropped(0, true) : drop(ScarceSpace.DRIVES, bytes, Long.MAX_VALUE);
+    }
+
+    /**
+     * Deletes as many rows as clients have added since the last call, so that deletions do not fill a database that is
+     * nearly full. Deleting more would give no space back to the file system.
+     */
+    void makeRoomForDeletions() {
+        record Added(long rows, @Nullable Instant until) {}
+        Added added = database.statement(jdbc -> jdbc.sql(
+                        "select sum(removed), max(changed) as until from usage_delta where changed > ?::timestamptz")
+                .param(SqlValues.timestamp(lastAddition))
+                .query((row, _) -> new Added(row.getLong(1), SqlValues.instantOrNull(row, "until")))
+                .single());
+        lastAddition = Objects.requireNonNullElse(added.until(), lastAddition);
+        if (added.rows() > 0) {
+            LOG.warn("The database is nearly full, so the oldest history is deleted early: {} rows", added.rows());
+            var _ = drop(ScarceSpace.DATABASE, Long.MAX_VALUE, added.rows());
+        }
+    }
+
+    private Dropped drop(ScarceSpace space, long bytes, long maxRows) {
+        Queue<TenantHistory> tenants = byTenant(candidates(space));
+        LoopDeadline limit = LoopDeadline.of(HistoryExpiry.DROP_TIME);
+        long remainingRows = maxRows;
+        long freed = 0;
+        while (freed < bytes && remainingRows > 0 && !limit.isReached()) {
+            TenantHistory tenant = tenants.poll();
+            if (tenant == null) {
+                return new Dropped(freed, true);
+            }
+            Candidate largest = tenant.removeLargest();
+            HistoryExpiry.Step step =
+                    expiry.step(largest.bucket().value(), null, (int) Math.min(largest.rows(), remainingRows));
+            freed += step.freedBytes();
+            remainingRows -= step.rows();
+            long left = largest.size() - (space == ScarceSpace.DRIVES ? step.bytes() : step.metadataBytes());
+            if (step.rows() > 0 && left > 0) {
+                tenant.add(new Candidate(
+                        largest.bucket(), left, Math.min(2 * largest.rows(), HistoryExpiry.ROWS_PER_STEP)));
+            }
+            if (tenant.size > 0) {
+                tenants.add(tenant);
+            }
+        }
+        return new Dropped(freed, false);
+    }
+
+    private List<Candidate> candidates(ScarceSpace space) {
+        return database.list(
+                (row, _) -> new Candidate(
+                        new BucketId(row.getObject(1, UUID.class)), row.getLong(2), HistoryExpiry.FIRST_STEP),
+                """
+                select bucket_id, sum(size) from (
+                    select bucket_id, %1$s as size from bucket_usage
+                    union all select bucket_id, %1$s from usage_delta) as change
+                group by bucket_id having sum(size) > 0 order by 2 desc limit ?""".formatted(space.droppableSize),
+                MAX_BUCKETS);
+    }
+
+    /** The buckets whose owner is not known count as one tenant. */
+    private Queue<TenantHistory> byTenant(List<Candidate> candidates) {
+        Map<BucketId, TenantId> owners =
+                owners(candidates.stream().map(Candidate::bucket).toList());
+        Map<Optional<TenantId>, TenantHistory> tenants = new HashMap<>();
+        for (Candidate candidate : candidates) {
+            tenants.computeIfAbsent(Optional.ofNullable(owners.get(candidate.bucket())), _ -> new TenantHistory())
+                    .add(candidate);
+        }
+        Queue<TenantHistory> largestFirst = new PriorityQueue<>(Comparator.comparingLong(tenant -> -tenant.size));
+        largestFirst.addAll(tenants.values());
+        return largestFirst;
+    }
+
+    private Map<BucketId, TenantId> owners(List<BucketId> buckets) {
+        try {
+            return owned.map(rows -> rows.owners(buckets)).orElse(Map.of());
+        } catch (DataAccessException e) {
+            LOG.warn("The owners of buckets cannot be read, so the largest histories are shortened first", e);
+            return Map.of();
+        }
+    }
+}
