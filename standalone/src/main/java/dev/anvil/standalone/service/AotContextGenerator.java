@@ -62,6 +62,7 @@ final class AotContextGenerator extends ContextAotProcessor {
         if (Files.exists(checksums) && Files.readAllLines(checksums).equals(checksumsOfTheClassPath())) {
             return;
         }
+        deleteEntityClasses(Path.of(arguments[1]));
         // The environment of the build must not change the generated code.
         System.setProperty(AbstractEnvironment.IGNORE_GETENV_PROPERTY_NAME, "true");
         // Otherwise Spring Data would connect to the database.
@@ -89,6 +90,16 @@ final class AotContextGenerator extends ContextAotProcessor {
         Files.write(checksums, checksumsOfTheClassPath());
         // Some services have started threads already.
         System.exit(0);
+    }
+
+    /** Spring Data reuses the classes that an earlier build has generated for an entity, also if that has changed. */
+    private static void deleteEntityClasses(Path classes) throws IOException {
+        for (Path file : filesIn(classes, Integer.MAX_VALUE, Files::isRegularFile)) {
+            String name = file.getFileName().toString();
+            if (name.contains("__Accessor_") || name.contains("__Instantiator_")) {
+                Files.delete(file);
+            }
+        }
     }
 
     private static void generate(Path output, ServiceLauncher services, String name, Map<String, String> variables) {
