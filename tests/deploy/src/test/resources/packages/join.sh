@@ -6,7 +6,7 @@ first up --detach --network 192.0.2.1 --api 0.0.0.0:7051 --s3 0.0.0.0:7000 --man
     --cluster /ip4/0.0.0.0/udp/7543/quic-v1
 first bucket create photos --data anvil-data
 first object put /opt/anvil/VERSION photos/version --data anvil-data
-token=$(anvil admin nodes invite --data /home/first/anvil-data | sed -n 's/^ *anvil join //p')
+token=$(first admin nodes invite --data anvil-data | sed -n 's/^ *anvil join //p')
 
 # A folder that cannot be written does not use up the invitation.
 runuser -u anvil -- anvil join "$token" --data /var/lib/other --no-start 2>&1 | grep 'cannot write to /var/lib'
