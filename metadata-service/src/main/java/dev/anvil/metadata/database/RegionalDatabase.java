@@ -30,12 +30,11 @@ public final class RegionalDatabase {
     private static final int ROWS_PER_BATCH = 10_000;
     private static final long FIRST_PAUSE_MILLIS = 2;
     private static final String SERIALIZATION_FAILURE = "40001";
-    private static final String DEADLOCK = "40P01";
 
     /** Raised by the function {@code refuse}. */
     private static final String REFUSED = "AN002";
 
-    private static final Set<String> RETRYABLE_STATES = Set.of(SERIALIZATION_FAILURE, DEADLOCK);
+    private static final Set<String> RETRYABLE_STATES = Set.of(SERIALIZATION_FAILURE, SqlState.DEADLOCK);
 
     /** As long as statements wait for a lock by default. */
     private static final Duration KEY_TIMEOUT = Duration.ofSeconds(5);

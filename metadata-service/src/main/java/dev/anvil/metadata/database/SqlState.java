@@ -11,6 +11,9 @@ public final class SqlState {
     /** The transaction was rolled back, because a file could not be extended. */
     public static final String DISK_FULL = "53100";
 
+    /** The transaction was rolled back, so that another one can continue. */
+    static final String DEADLOCK = "40P01";
+
     private SqlState() {}
 
     /** Returns an empty string if the failure did not come from PostgreSQL. */
