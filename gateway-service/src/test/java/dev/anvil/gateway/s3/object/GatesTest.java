@@ -68,6 +68,7 @@ final class GatesTest {
                 .isEqualTo("QuotaExceeded");
 
         assertThat(gateway.send("GET", "/photos/dog").status()).isEqualTo(404);
+        gateway.drives.awaitEmpty();
     }
 
     @Test
