@@ -103,6 +103,10 @@ final class Compaction {
                 dropDeadSegments();
             }
             return victim.isPresent();
+        } catch (StorageFailure.DriveFull e) {
+            // Until the copies are indexed, the next attempt would repeat them and count their originals as dead twice.
+            commits.commit();
+            throw e;
         } finally {
             space.endCompaction();
         }

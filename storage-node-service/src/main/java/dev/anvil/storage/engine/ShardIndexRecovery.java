@@ -44,6 +44,7 @@ final class ShardIndexRecovery {
     private final List<String> warnings = new ArrayList<>();
 
     private @Nullable Unfinished unfinished;
+    private boolean hasUnreadableRecords;
 
     /** The segment that was being written when the process ended. */
     private record Unfinished(Segment segment, List<SegmentEntry> entries) {}
@@ -83,7 +84,10 @@ final class ShardIndexRecovery {
                 add(shard, records.get());
                 return;
             }
-            parts.forEachUnit(log::addDeadRecord);
+            // A shard may be complete again when the disk can read all of its records.
+            if (!hasUnreadableRecords) {
+                parts.forEachUnit(log::addDeadRecord);
+            }
             if (parts.isSealed()) {
                 if (unfinished != null && parts.isSealedIn(unfinished.segment())) {
                     // The write order on the drive is undefined, and this shard was never acknowledged.
@@ -150,6 +154,7 @@ final class ShardIndexRecovery {
                 header.isPresent() ? OptionalLong.of(header.get().salt()) : saltOfRecords(bytes, file.size());
         if (salt.isEmpty()) {
             warnings.add(name + " has neither a readable header nor a footer, and is ignored");
+            hasUnreadableRecords |= !bytes.isFullyReadable();
             return Optional.empty();
         }
         Segment segment = new Segment(number, salt.getAsLong(), file, file.size());
@@ -234,6 +239,7 @@ final class ShardIndexRecovery {
         if (!fullyReadable) {
             // The file is not truncated at unreadable places, because they may be readable later.
             warnings.add(segment.name() + " has unreadable areas");
+            hasUnreadableRecords = true;
             segment.markDamaged();
         } else if (isLast) {
             // There is no data behind the last record.

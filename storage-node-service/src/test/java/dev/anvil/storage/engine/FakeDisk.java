@@ -119,7 +119,11 @@ final class FakeDisk implements DriveDirectory {
                 .isTrue();
     }
 
-    /** Makes one sector permanently unreadable. */
+    void healSectors(String name) {
+        file(name).badSectors.clear();
+    }
+
+    /** Makes one sector unreadable. */
     void damageSector(String name, long position) {
         file(name).badSectors.add(position / SECTOR);
     }

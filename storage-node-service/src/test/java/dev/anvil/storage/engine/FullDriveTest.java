@@ -62,6 +62,27 @@ class FullDriveTest {
         return rounds;
     }
 
+    @Test
+    void compactionThatRunsOutOfSpaceTwiceLosesNothing() {
+        Shard live = fixture.sealed(4_000, 4_000);
+        Shard deleted = fixture.sealed(50_000);
+        fixture.sealed(10_000);
+        fixture.delete(List.of(deleted));
+        // Another process fills the disk after each copy.
+        fixture.disk.afterWrite(() -> fixture.disk.capacity(0));
+        for (int attempt = 0; attempt < 2; attempt++) {
+            try {
+                fixture.drive.maintain();
+            } catch (DriveFull _) {
+                fixture.disk.capacity(CAPACITY);
+            }
+        }
+        fixture.drive.commit();
+        fixture.drive.maintain();
+
+        fixture.assertReadable(List.of(live));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {20, 30, 40})
     void compactionFreesSpaceOnAFullDrive(int percent) {

@@ -159,6 +159,22 @@ class WiperTest {
     }
 
     @Test
+    void shardSurvivesAStartAtWhichOneOfItsRecordsIsUnreadable() throws IOException {
+        fill(3);
+        Shard withoutFirstUnit = on.sealed(4_000, 4_000);
+        Shard withoutSeal = on.sealed(4_000, 4_000);
+        on.disk.damageSector(Segment.nameOf(1), 3 * 4_096 + 2_000);
+        on.disk.damageSector(Segment.nameOf(1), 6 * 4_096 + 2_000);
+        on.restart();
+        pass();
+
+        on.disk.healSectors(Segment.nameOf(1));
+        on.restart();
+
+        on.assertReadable(List.of(withoutFirstUnit, withoutSeal));
+    }
+
+    @Test
     void runningDriveWipesFilesThatItWroteDirectly(@TempDir Path folder) throws IOException {
         var disk = new FileSystemDriveDirectory(
                 folder, FileSystemDriveDirectory.DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
