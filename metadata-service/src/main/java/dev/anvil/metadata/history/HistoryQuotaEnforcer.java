@@ -29,6 +29,12 @@ public final class HistoryQuotaEnforcer {
     private static final int BUCKETS_PER_ROUND = 1_000;
     private static final Duration ROUND_TIME = Duration.ofMinutes(1);
 
+    /**
+     * How far history may exceed a quota while it is being restored. If it were shortened then, an undeletion would
+     * miss objects. The rows of a restore would count as held, so that it would be refused, and then they would expire.
+     */
+    private static final int FACTOR_DURING_RESTORE = 2;
+
     private final HistoryExpiry expiry;
     private final BucketStore buckets;
     private final ReportedUsageRows reported;
@@ -103,17 +109,21 @@ public final class HistoryQuotaEnforcer {
     public void enforce() {
         LoopDeadline round = LoopDeadline.of(ROUND_TIME);
         for (ReportedUsageRows.LimitedBucket bucket : reported.withHistoryOverQuota(region, BUCKETS_PER_ROUND)) {
-            expiry.dropWhile(
-                    bucket.id(),
-                    () -> exceeds(bucket.quota(), () -> localUsage.of(List.of(bucket.id())))
-                            || exceeds(bucket.tenantQuota(), () -> usage.of(bucket.tenant())));
+            expiry.dropWhile(bucket.id(), () -> hasTooMuchHistory(bucket));
             if (round.isReached()) {
                 return;
             }
         }
     }
 
-    private static boolean exceeds(@Nullable Long limit, Supplier<BucketUsage> usage) {
-        return limit != null && usage.get().totalBytes() > limit;
+    /** What a running change has reserved does not count, or it would displace the history that it brings back. */
+    private boolean hasTooMuchHistory(ReportedUsageRows.LimitedBucket bucket) {
+        int factor = expiry.isBeingRestored(bucket.id()) ? FACTOR_DURING_RESTORE : 1;
+        return exceeds(bucket.quota(), factor, () -> localUsage.withoutChanges(List.of(bucket.id())))
+                || exceeds(bucket.tenantQuota(), factor, () -> usage.withoutChanges(bucket.tenant()));
+    }
+
+    private static boolean exceeds(@Nullable Long limit, int factor, Supplier<BucketUsage> usage) {
+        return limit != null && usage.get().totalBytes() / factor > limit;
     }
 }

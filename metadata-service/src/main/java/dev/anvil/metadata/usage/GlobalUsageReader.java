@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** The usage of buckets and tenants over all regions: exact for this region, as last reported for others. */
@@ -45,6 +46,11 @@ public final class GlobalUsageReader {
         return of(owned.of(tenant));
     }
 
+    /** Leaves out what running restores, undeletions and merges of this region have reserved. */
+    public BucketUsage withoutChanges(TenantId tenant) {
+        return of(owned.of(tenant), RegionalUsageStore::withoutChanges);
+    }
+
     /** Returns the usage of the other buckets of the same tenant. */
     public BucketUsage besides(Bucket bucket) {
         Map<BucketId, RegionName> others = new HashMap<>(owned.of(bucket.tenant()));
@@ -53,6 +59,11 @@ public final class GlobalUsageReader {
     }
 
     private BucketUsage of(Map<BucketId, RegionName> regions) {
+        return of(regions, RegionalUsageStore::of);
+    }
+
+    private BucketUsage of(
+            Map<BucketId, RegionName> regions, BiFunction<RegionalUsageStore, List<BucketId>, BucketUsage> readLocal) {
         Map<Boolean, List<BucketId>> byLocality = regions.entrySet().stream()
                 .collect(Collectors.partitioningBy(
                         bucket -> localUsage.isPresent() && bucket.getValue().equals(ownRegion),
@@ -60,6 +71,6 @@ public final class GlobalUsageReader {
         List<BucketId> local = byLocality.getOrDefault(true, List.of());
         List<BucketId> remote = byLocality.getOrDefault(false, List.of());
         BucketUsage sum = remote.isEmpty() ? BucketUsage.ZERO : reported.of(remote);
-        return local.isEmpty() ? sum : sum.plus(localUsage.orElseThrow().of(local));
+        return local.isEmpty() ? sum : sum.plus(readLocal.apply(localUsage.orElseThrow(), local));
     }
 }

@@ -14,7 +14,7 @@ public final class RegionalUsageStore {
     private static final int ROWS_PER_BATCH = 10_000;
     private static final int MAX_BATCHES = 100;
 
-    private static final String CURRENT = "select " + BucketUsage.SUMS + " from usage_of(?)";
+    private static final String CURRENT = "select " + BucketUsage.SUMS + " from usage_of(?, ?)";
 
     private final RegionalDatabase database;
 
@@ -24,9 +24,19 @@ public final class RegionalUsageStore {
 
     /** Returns the exact current usage of several buckets together. */
     public BucketUsage of(List<BucketId> buckets) {
+        return of(buckets, true);
+    }
+
+    /** Leaves out what running restores, undeletions and merges have reserved. */
+    public BucketUsage withoutChanges(List<BucketId> buckets) {
+        return of(buckets, false);
+    }
+
+    private BucketUsage of(List<BucketId> buckets, boolean withChanges) {
         UUID[] ids = buckets.stream().map(BucketId::value).toArray(UUID[]::new);
         return database.statement(jdbc -> jdbc.sql(CURRENT)
                 .param(ids)
+                .param(withChanges)
                 .query((row, _) -> BucketUsage.of(row))
                 .single());
     }

@@ -44,8 +44,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Everything that a tenant makes the store keep counts for that tenant. */
 class AccountingIT {
@@ -229,6 +232,47 @@ class AccountingIT {
         assertThat(usage().bytesForQuota()).isLessThan(10 * MB);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aChangeDoesNotDisplaceTheHistoryThatItBringsBack(boolean undeletion) {
+        List<String> keys = List.of("d", "c", "b", "a");
+        keys.forEach(key -> put(bucket.id(), key, MB));
+        BucketId past = bucket.id()
+                .at(new PointInTime.Time(histories.describe(bucket.id()).now()));
+        keys.forEach(key -> delete(bucket, key));
+        long quota = 4 * (MB + ROW);
+        setQuota(quota);
+        buckets.setQuota(bucket.name(), new QuotaChange(quota, null));
+        RestoreAndMergeExecutor changes = service.bean(RestoreAndMergeExecutor.class);
+        RestoreOrMergeRequest request = undeletion
+                ? RestoreOrMergeRequest.undelete(bucket.id(), null, "", false)
+                : RestoreOrMergeRequest.restore(bucket.id(), past, "", false);
+
+        UUID change = changes.start(request, null, new Quota(quota, null));
+        finishDuringBackgroundWork(changes, change);
+
+        assertThat(usage().objects()).as("the objects of %s", usage()).isEqualTo(keys.size());
+    }
+
+    @Test
+    void aWriteToAFullBucketDoesNotDisplaceTheStateThatIsBeingRestored() {
+        List<String> keys = List.of("d", "c", "b", "a");
+        keys.forEach(key -> put(bucket.id(), key, MB));
+        BucketId past = bucket.id()
+                .at(new PointInTime.Time(histories.describe(bucket.id()).now()));
+        keys.forEach(key -> delete(bucket, key));
+        put(bucket.id(), "unwanted", MB);
+        long quota = 5 * MB + MB / 10;
+        setQuota(quota);
+        RestoreAndMergeExecutor changes = service.bean(RestoreAndMergeExecutor.class);
+        UUID change = changes.start(
+                RestoreOrMergeRequest.restore(bucket.id(), past, "", false), null, new Quota(quota, null));
+        put(bucket.id(), "new", MB / 5);
+        runBackgroundWork();
+        finishDuringBackgroundWork(changes, change);
+        assertThat(usage().objects()).isEqualTo(keys.size() + 1);
+    }
+
     @Test
     void theFilesOfAnArchiveCountUntilTheirLeaseEnds() {
         BranchStore branches = service.bean(BranchStore.class);
@@ -285,6 +329,13 @@ class AccountingIT {
         Instant now = Instant.now();
         assertThat(snapshots.list(bucket.id()).getFirst().lockedUntil()).isBetween(now, now.plusSeconds(3_600));
         assertThat(snapshots.list(bucket.id()).getLast().lockedUntil()).isAfter(now.plus(Duration.ofDays(29)));
+    }
+
+    private void finishDuringBackgroundWork(RestoreAndMergeExecutor changes, UUID change) {
+        while (changes.list(bucket.id()).getFirst().isRunning()) {
+            changes.advance(change, 1, Duration.ZERO);
+            runBackgroundWork();
+        }
     }
 
     private void runBackgroundWork() {
