@@ -195,24 +195,56 @@ create or replace function ordinal_of(p_version object_version) returns bigint l
         + ('x' || right(p_version.version_id::text, 5))::bit(20)::integer / 2 * 2
 $$;
 
--- Returns the ordinal of a replica, and adjusts those of the other versions. The caller holds the key's lock.
+-- Gives a version, usually one from before versioning, the ordinal that follows from its time, and returns its ordinal.
+-- It never passes another version, not even a deleted one, because their order decides what snapshots show.
+create or replace function raise_ordinal(p_version object_version) returns bigint
+language plpgsql as $$
+declare
+    lowest bigint := (p_version.ordinal | 1) + 1;
+    place bigint := ordinal_of(p_version);
+begin
+    if p_version.key is null or place < lowest then
+        return p_version.ordinal;
+    elsif exists (
+            select from object_version
+            where bucket_id = p_version.bucket_id and key = p_version.key and latest
+                and ordinal between lowest and place + 1
+            union all
+            select from object_version
+            where bucket_id = p_version.bucket_id and key = p_version.key and not latest
+                and ordinal between lowest and place + 1
+            union all
+            select from object_history
+            where bucket_id = p_version.bucket_id and key = p_version.key and until > since_of(p_version)
+                and (version).ordinal between lowest and place + 1) then
+        return p_version.ordinal;
+    end if;
+    place := place + p_version.ordinal % 2;
+    if p_version.latest then
+        update object_version set ordinal = place
+        where bucket_id = p_version.bucket_id and key = p_version.key and latest;
+    else
+        update object_version set ordinal = place
+        where bucket_id = p_version.bucket_id and key = p_version.key and not latest and ordinal = p_version.ordinal;
+    end if;
+    return place;
+end $$;
+
+-- Returns the ordinal of a replica, and adjusts those of older versions. The caller holds the key's lock.
 create or replace function place_replica(p_replica object_version, p_current object_version) returns bigint
 language plpgsql as $$
 declare
     place bigint := ordinal_of(p_replica);
-    current_place bigint := ordinal_of(p_current);
+    current_place bigint := p_current.ordinal / 2 * 2;
 begin
-    if place = current_place then
+    perform raise_ordinal(find_version(p_replica.bucket_id, p_replica.key, null_version()));
+    -- The sender chooses the time and the id, so another version may have this place.
+    while place = current_place or exists (
+            select from object_version
+            where bucket_id = p_replica.bucket_id and key = p_replica.key and not latest
+                and ordinal between place and place + 1) loop
         place := place - 2;
-    end if;
-    -- The ordinal of an object from before versioning does not follow from its time.
-    if p_current.ordinal / 2 <> current_place / 2 then
-        update object_version set ordinal = current_place + p_current.ordinal % 2
-        where bucket_id = p_replica.bucket_id and key = p_replica.key and latest;
-    end if;
-    update object_version o set ordinal = ordinal_of(o) + o.ordinal % 2
-    where o.bucket_id = p_replica.bucket_id and o.key = p_replica.key and o.version_id = null_version()
-        and not o.latest and o.ordinal < ordinal_of(o) and ordinal_of(o) < current_place;
+    end loop;
     if place > current_place or exists (
             select from object_version
             where bucket_id = p_replica.bucket_id and key = p_replica.key and not latest and ordinal < place) then
@@ -395,8 +427,9 @@ begin
     if p_current.key is null then
         p_fresh.ordinal := case when p_versioning = 1 then ordinal_of(p_fresh) + 1 else 1 end;
     elsif replica then
+        p_current.ordinal := raise_ordinal(p_current);
         p_fresh.ordinal := place_replica(p_fresh, p_current);
-        p_fresh.latest := p_fresh.ordinal > ordinal_of(p_current);
+        p_fresh.latest := p_fresh.ordinal > p_current.ordinal;
     else
         -- An even number above the current one.
         p_fresh.ordinal := greatest(

@@ -588,6 +588,67 @@ class HistorySequencesIT {
         assertThat(blobOf(locked.at(name))).isEqualTo(former);
     }
 
+    @Test
+    void aReplicaWithTheTimeOfAnotherVersionNeverTakesItsPlaceInASnapshot() {
+        BucketId bucket = history.bucket(Versioning.ENABLED);
+        Instant time = Instant.parse("2020-01-01T00:00:00Z");
+        VersionId shown = replicate(bucket, 1, time);
+        replicate(bucket, 2, time);
+        BucketId snapshot = history.snapshot(bucket, "before");
+
+        catalogue.delete(bucket, "key", shown);
+        replicate(bucket, 3, time.plusSeconds(1));
+        catalogue.expiry.dropWhile(bucket, () -> true);
+
+        assertThat(history.sizes(snapshot)).isEqualTo(Map.of("key", 1L));
+    }
+
+    @Test
+    void aReplicaFromTheFutureNeverTakesThePlaceOfTheVersionNullInASnapshot() {
+        BucketId bucket = history.bucket(Versioning.ENABLED);
+        Instant future = Instant.parse("2100-01-01T00:00:00Z");
+        replicate(bucket, 1, future);
+        catalogue.buckets.setVersioning(bucket, Versioning.SUSPENDED);
+        catalogue.put(bucket, "key", 2);
+        BucketId snapshot = history.snapshot(bucket, "before");
+
+        catalogue.buckets.setVersioning(bucket, Versioning.ENABLED);
+        replicate(bucket, 3, future.plusSeconds(1));
+        catalogue.delete(bucket, "key", VersionId.NULL);
+        catalogue.expiry.dropWhile(bucket, () -> true);
+
+        assertThat(history.sizes(snapshot)).isEqualTo(Map.of("key", 2L));
+    }
+
+    @Test
+    void replicasWithTheSameTimeKeepTheirOrder() {
+        BucketId bucket = history.bucket(Versioning.ENABLED);
+        Instant time = Instant.parse("2020-01-01T00:00:00Z");
+        List<VersionId> versions = List.of(1, 2, 3, 4).stream()
+                .map(size -> replicate(bucket, size, time))
+                .toList();
+
+        for (VersionId version : versions) {
+            assertThat(catalogue.get(bucket, "key").version()).isEqualTo(version);
+            catalogue.delete(bucket, "key", version);
+        }
+    }
+
+    /** The ids end with the same digits, so replicas with the same time claim the same place among the versions. */
+    private VersionId replicate(BucketId bucket, long size, Instant modified) {
+        var original = new ReplicaSourceVersion(new VersionId("%027xfffff".formatted(size)), modified, false);
+        catalogue.commits.commit(new ObjectCommit(
+                bucket,
+                KEY,
+                RegionalCatalogue.versionId(),
+                RegionalCatalogue.commit(bucket, "key", size).content(),
+                ObjectAttributes.NONE,
+                WritePreconditions.NONE,
+                null,
+                original));
+        return original.id();
+    }
+
     /** Sends the replica of an object with one part of one byte, and returns its blob. */
     private BlobId repair(BucketId bucket) {
         ObjectVersion lost = catalogue.get(bucket, "key");
