@@ -11,6 +11,7 @@ import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.admission.QuotaGuard;
 import dev.anvil.gateway.content.ContentCopier;
 import dev.anvil.gateway.content.RequiredDigests;
 import dev.anvil.gateway.encryption.DataKey;
@@ -59,6 +60,7 @@ public final class ServerSideObjectCopier {
     private final ObjectLookup lookup;
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
+    private final QuotaGuard quotas;
     private final InstantSource clock;
     private final EarlyWritePreconditionCheck earlyPreconditions;
 
@@ -68,12 +70,14 @@ public final class ServerSideObjectCopier {
             ObjectLookup lookup,
             ObjectCatalogue objects,
             StaleBucketRetry bucketRetry,
+            QuotaGuard quotas,
             InstantSource clock) {
         this.contents = contents;
         this.keys = keys;
         this.lookup = lookup;
         this.objects = objects;
         this.bucketRetry = bucketRetry;
+        this.quotas = quotas;
         this.clock = clock;
         this.earlyPreconditions = new EarlyWritePreconditionCheck(objects, bucketRetry);
     }
@@ -144,6 +148,11 @@ public final class ServerSideObjectCopier {
     }
 
     private Optional<CommittedVersion> share(CopySourceLookup.Source source, Target target) {
+        if (source.bucket().id().at() != null
+                || !source.bucket().isOwnedBy(target.bucket().tenant())) {
+            // The copy keeps bytes that may not count for its tenant yet.
+            quotas.confirm(target.bucket(), source.version().size());
+        }
         VersionId version = VersionId.create(clock.instant());
         WritePreconditions sourceConditions =
                 WritePreconditions.onTag(source.version().etag().value(), null);

@@ -6,6 +6,7 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.catalogue.Usage;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
+import dev.anvil.model.AppPolicy;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RegionName;
@@ -69,6 +70,25 @@ final class GatesTest {
 
         assertThat(gateway.send("GET", "/photos/dog").status()).isEqualTo(404);
         gateway.drives.awaitEmpty();
+    }
+
+    @Test
+    void aCopyOfBytesThatDoNotCountForTheTenantMustFit() {
+        gateway.as(MemoryGateway.app("globex", new AppPolicy("*", "*")));
+        gateway.send("PUT", "/shared");
+        gateway.send("PUT", "/shared/cat", "meow");
+        gateway.send("PUT", "/shared?policy", """
+                {"Statement":[{"Effect":"Allow","Principal":"*","Action":"s3:Get*",
+                "Resource":"arn:aws:s3:::shared/*"}]}""");
+        gateway.send("PUT", "/shared/dog", "bow wow");
+        gateway.as(MemoryGateway.app("acme", new AppPolicy("*", "*")));
+
+        assertThat(gateway.send("PUT", "/photos/dog", "x-amz-copy-source", "shared/dog")
+                        .code())
+                .isEqualTo("QuotaExceeded");
+        assertThat(gateway.send("PUT", "/photos/cat", "x-amz-copy-source", "shared/cat")
+                        .code())
+                .isEmpty();
     }
 
     @Test
