@@ -13,6 +13,11 @@ public interface DrivesClient {
      */
     boolean isLikelyReachable(DriveId drive);
 
+    /** Whether both drives are known to be in the same node. */
+    default boolean shareANode(DriveId first, DriveId second) {
+        return false;
+    }
+
     /** Clears the record of failures, for callers that cannot do without this drive. */
     default void resetFailures(DriveId drive) {}
 

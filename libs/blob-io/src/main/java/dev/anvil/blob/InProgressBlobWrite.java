@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  *
  * <p>A drive that hangs accepts a small shard and never answers. If such drives keep a blob of one stripe from its
  * quorum, their shards are also sent to spare drives, and the first one that is sealed counts (a hedged request).
+ * Only drives of the same node take them, so that a node that is merely slow does not lose its part of the blob.
  */
 final class InProgressBlobWrite implements AutoCloseable {
     /** Added to the numbers of the attempts of hedges, so that their ids differ from those of both writes of a blob. */
@@ -145,12 +146,16 @@ final class InProgressBlobWrite implements AutoCloseable {
 
     private void start(RetryableShardWrite slot, boolean withUnit) {
         while (!slot.isAlive() && slot.mayTryAgain() && !spares.isEmpty()) {
-            try {
-                slot.open(spares.remove());
-                send(slot, withUnit);
-            } catch (ShardException e) {
-                onFailure(slot, e);
-            }
+            startOn(spares.remove(), slot, withUnit);
+        }
+    }
+
+    private void startOn(DriveId drive, RetryableShardWrite slot, boolean withUnit) {
+        try {
+            slot.open(drive);
+            send(slot, withUnit);
+        } catch (ShardException e) {
+            onFailure(slot, e);
         }
     }
 
@@ -242,9 +247,18 @@ final class InProgressBlobWrite implements AutoCloseable {
                 RetryableShardWrite hedge =
                         new RetryableShardWrite(context, blob, slot.index(), firstAttempt + HEDGE_ATTEMPTS, settled);
                 hedges.add(hedge);
-                start(hedge, stripes == 1);
+                for (DriveId spare : List.copyOf(spares)) {
+                    if (!hedge.isAlive() && hedge.mayTryAgain() && isInNodeOf(slot, spare)) {
+                        spares.remove(spare);
+                        startOn(spare, hedge, stripes == 1);
+                    }
+                }
             }
         }
+    }
+
+    private boolean isInNodeOf(RetryableShardWrite slot, DriveId drive) {
+        return context.drives().shareANode(slot.placement().drive(), drive);
     }
 
     /** Exchanges each hedge with the write in its slot if it has come further. */
@@ -267,7 +281,9 @@ final class InProgressBlobWrite implements AutoCloseable {
                 .toList();
         RedundancyScheme smaller =
                 scheme.forAvailableDrives(drivesWithoutFailure().size() - silent.size());
-        if (!smaller.equals(scheme) && smaller.parity() >= scheme.parity()) {
+        boolean theirNodesAnswer = silent.stream()
+                .allMatch(drive -> slots.stream().anyMatch(slot -> slot.isSealed() && isInNodeOf(slot, drive)));
+        if (theirNodesAnswer && !smaller.equals(scheme) && smaller.parity() >= scheme.parity()) {
             failedDrives.addAll(silent);
             failures.add("no response from the drives " + silent);
             throw tooFewDrives(sealedSlots());
@@ -276,7 +292,7 @@ final class InProgressBlobWrite implements AutoCloseable {
 
     private void failedWhileSealing(RetryableShardWrite slot, ShardException failure) {
         onFailure(slot, failure);
-        if (stripes <= 1) {
+        if (stripes <= 1 && !hedges.contains(slot)) {
             start(slot, stripes == 1);
         }
     }

@@ -352,6 +352,22 @@ final class BlobIoFactoryTest extends OnFakeDrives {
         assertThat(drives.openShards()).isZero();
     }
 
+    @Test
+    void shardsOfSlowDrivesStayInTheirNode() throws IOException {
+        List<DriveId> twelve = drives.add(12);
+        for (int i = 0; i < twelve.size(); i++) {
+            drives.get(twelve.get(i)).node = i % 3;
+        }
+        drives.get(twelve.get(2)).trouble = Trouble.SILENT;
+        drives.get(twelve.get(5)).trouble = Trouble.SILENT;
+
+        BlobLayout blob = write(FOUR_TWO, twelve, bytes(3 * UNIT));
+
+        assertThat(blob.shards().values())
+                .extracting(shard -> drives.get(shard.drive()).node)
+                .containsExactlyInAnyOrder(0, 0, 1, 1, 2, 2);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, SMALL, 3 * UNIT})
     void smallBlobIsWrittenWithFullParityWhileTwoDrivesHang(int length) throws IOException {

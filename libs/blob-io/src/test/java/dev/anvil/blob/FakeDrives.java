@@ -39,6 +39,7 @@ final class FakeDrives implements DrivesClient {
         final Map<ShardId, List<byte[]>> open = new ConcurrentHashMap<>();
         volatile Trouble trouble = Trouble.NONE;
         volatile boolean promising = true;
+        volatile int node;
         volatile int reads;
         volatile int largestCredit;
         /** The stripe at which one read fails. The drive recovers immediately. */
@@ -79,6 +80,11 @@ final class FakeDrives implements DrivesClient {
     @Override
     public boolean isLikelyReachable(DriveId drive) {
         return get(drive).promising;
+    }
+
+    @Override
+    public boolean shareANode(DriveId first, DriveId second) {
+        return get(first).node == get(second).node;
     }
 
     @Override

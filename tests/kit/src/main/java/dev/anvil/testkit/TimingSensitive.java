@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * Marks a test that can fail because the machine is slow or busy. Only such a test gets a second attempt, with the same
- * seed, after all others have ended, and only after {@link TooSlow} or a timeout: a wrong result is never forgiven.
+ * seed, after all others have ended, and only after {@link TooSlow} or a timeout, also one of Awaitility.
  * Prefer to wait for a condition, or to count work instead of milliseconds.
  */
 @Tag(TimingSensitive.TAG)

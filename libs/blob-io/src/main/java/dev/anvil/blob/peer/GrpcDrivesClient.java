@@ -57,6 +57,12 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     }
 
     @Override
+    public boolean shareANode(DriveId first, DriveId second) {
+        Optional<HostPort> address = addresses.addressOf(first);
+        return address.isPresent() && address.equals(addresses.addressOf(second));
+    }
+
+    @Override
     public void resetFailures(DriveId drive) {
         DriveConnection known = links.get(drive);
         if (known != null) {
