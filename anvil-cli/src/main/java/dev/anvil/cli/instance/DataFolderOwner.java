@@ -37,10 +37,8 @@ public final class DataFolderOwner {
         if (Files.exists(folder.root()) && (user == ROOT || !Files.isWritable(folder.root()))) {
             files.addFirst(folder.root().toRealPath());
         }
-        for (Path path = folder.root(); user == ROOT && path != null; path = path.getParent()) {
-            if (Files.isSymbolicLink(path)) {
-                files.add(path);
-            }
+        if (user == ROOT) {
+            addLinksOnTheWay(folder.root(), files);
         }
         if (Files.isDirectory(folder.root()) && Files.isReadable(folder.root())) {
             try (Stream<Path> entries = Files.list(folder.root())) {
@@ -54,6 +52,18 @@ public final class DataFolderOwner {
             }
         }
         return Optional.empty();
+    }
+
+    private static void addLinksOnTheWay(Path target, List<Path> files) throws IOException {
+        for (Path path = target; path.getParent() != null; path = path.getParent()) {
+            if (Files.isSymbolicLink(path)) {
+                Path link = path.getParent().toRealPath().resolve(path.getFileName());
+                if (!files.contains(link)) {
+                    files.add(link);
+                    addLinksOnTheWay(link.resolveSibling(Files.readSymbolicLink(link)), files);
+                }
+            }
+        }
     }
 
     /** Root can act as every user anyway, so its files are no danger. */

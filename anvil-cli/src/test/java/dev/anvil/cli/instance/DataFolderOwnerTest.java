@@ -53,6 +53,9 @@ class DataFolderOwnerTest {
         Path link = give(Files.createSymbolicLink(folder.root().resolveSibling("link"), folder.root()), SERVICE);
         assertThat(DataFolderOwner.foreignFile(new DataFolder(link.resolve("new")), ROOT))
                 .contains(link);
+        Path linkOfRoot = Files.createSymbolicLink(link.resolveSibling("own"), link.getFileName());
+        assertThat(DataFolderOwner.foreignFile(new DataFolder(linkOfRoot), ROOT))
+                .contains(link);
 
         give(Files.createSymbolicLink(folder.log(), Path.of("elsewhere")), SERVICE);
         assertThat(DataFolderOwner.foreignFile(folder, ROOT)).contains(folder.log());
