@@ -48,6 +48,7 @@ public final class BranchStore {
 
     /** A branch begins with the state that its base had at {@code baseTime}. */
     public record Branch(
+            BucketId id,
             BucketName name,
             BucketName base,
             Instant baseTime,
@@ -141,7 +142,7 @@ public final class BranchStore {
             BucketName name = names.get(row.id());
             BucketName base = names.get(row.base());
             if (name != null && base != null) {
-                branches.add(new Branch(name, base, row.baseTime(), row.expires(), row.lastMerged()));
+                branches.add(new Branch(row.id(), name, base, row.baseTime(), row.expires(), row.lastMerged()));
             }
         }
         branches.sort(Comparator.comparing(Branch::name));

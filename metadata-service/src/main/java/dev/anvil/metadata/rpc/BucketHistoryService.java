@@ -61,6 +61,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the calls for the history of buckets that a gateway has authorized. */
@@ -315,20 +316,34 @@ final class BucketHistoryService extends UnaryGrpcService {
         Duration lifetime =
                 request.hasExpiresAfter() ? HistoryProtoConverter.duration(request.getExpiresAfter()) : null;
         Long quota = request.hasQuotaBytes() ? request.getQuotaBytes() : null;
-        if (at instanceof PointInTime.Time) {
-            quotas.requireWithinQuota(base, "a branch of an earlier time");
-        }
         BranchStore.Branch branch = audit.attempt(
                 "branch.create",
                 name.value(),
                 "from " + base.name(),
-                () -> branches.create(base, at, name, lifetime, quota));
-        if (at instanceof PointInTime.Time) {
-            expiry.reviewHolds(base.id());
-        }
+                () -> at instanceof PointInTime.Time
+                        ? withinQuota(base, () -> branches.create(base, at, name, lifetime, quota))
+                        : branches.create(base, at, name, lifetime, quota));
         return CreateBranchResponse.newBuilder()
                 .setBranch(HistoryProtoConverter.message(branch))
                 .build();
+    }
+
+    /**
+     * A branch of an earlier time makes history count. How much is known only afterwards, and the second check also
+     * sees the branches that were created at the same time.
+     */
+    private BranchStore.Branch withinQuota(Bucket base, Supplier<BranchStore.Branch> creation) {
+        quotas.requireWithinQuota(base, "a branch of an earlier time");
+        BranchStore.Branch branch = creation.get();
+        expiry.reviewHolds(base.id());
+        try {
+            quotas.requireWithinQuota(base, "keeping the objects of that time in a branch");
+            return branch;
+        } catch (ServiceFailure refusal) {
+            branches.delete(branch.id());
+            expiry.reviewHolds(base.id());
+            throw refusal;
+        }
     }
 
     ListBranchesResponse listBranches(ListBranchesRequest request) {

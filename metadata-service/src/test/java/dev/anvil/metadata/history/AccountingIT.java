@@ -182,6 +182,23 @@ class AccountingIT {
     }
 
     @Test
+    void aBranchOfThePastThatDoesNotFitIsNotKept() {
+        put(bucket.id(), "k", 2 * MB);
+        CreateBranchRequest branch = CreateBranchRequest.newBuilder()
+                .setBucket(bucket.name().value())
+                .setTenantId(tenant.id().toString())
+                .setAt(new PointInTime.Time(histories.describe(bucket.id()).now()).toString())
+                .setBranch(RunningService.fresh("past"))
+                .build();
+        delete(bucket, "k");
+        setQuota(MB);
+
+        assertRefused("keeping the objects of that time", () -> history.createBranch(branch));
+
+        assertThat(usage().snapshotBytes()).isZero();
+    }
+
+    @Test
     void theHistoryOfEmptyObjectsIsShortenedToTheQuota() {
         for (int i = 0; i < 20; i++) {
             put(bucket.id(), "k", 0);
