@@ -460,7 +460,7 @@ begin
             then format('bytes (requested with metadata: %s, free: %s)', requested, greatest(free.bytes, 0))
         when c.more_objects > 0 and c.more_objects > free.objects
             then format('objects (requested: %s, free: %s)', c.more_objects, greatest(free.objects, 0))
-        end || ': delete objects or snapshots, or ask an administrator for a larger quota';
+        end || ': ask an administrator for a larger quota, or delete objects or unrelated snapshots';
 end $$;
 
 -- Replaces the row of a key by its staged row, if it has one. No reader sees a difference.
