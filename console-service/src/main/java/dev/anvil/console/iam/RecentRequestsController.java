@@ -118,7 +118,7 @@ final class RecentRequestsController {
             case "InvalidAccessKeyId", "InvalidClientTokenId" ->
                 "The access key is mistyped, deleted, disabled or expired. It is not shown, because it might be a secret.";
             case "RequestTimeTooSkewed" -> "Set the clock of the client.";
-            case "QuotaExceeded" -> "Delete files, or raise the quota of the bucket or tenant.";
+            case "QuotaExceeded" -> "Delete files, snapshots or branches, or raise the quota of the bucket or tenant.";
             default -> "";
         };
     }

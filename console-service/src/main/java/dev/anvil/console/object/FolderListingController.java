@@ -2,6 +2,7 @@ package dev.anvil.console.object;
 
 import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.console.limit.ConsoleMemoryLimits;
+import dev.anvil.console.page.Problem;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.S3ClientFactory;
@@ -21,6 +22,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.GetBucketVersioningResponse;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Shows the content of a folder page by page, so that its size does not matter. */
 @Controller
@@ -184,6 +186,7 @@ final class FolderListingController {
                                     .filter(access -> access.allows("object:write") && !access.allows("object:list"))
                                     .isPresent();
                     if (!mayUpload) {
+                        explainLockOut(query, session);
                         throw new ProblemException(
                                 HttpStatus.FORBIDDEN,
                                 "You do not have permission",
@@ -192,6 +195,19 @@ final class FolderListingController {
                     model.addAttribute("uploadOnly", true);
                     return new FolderListing(List.of(), null, false);
                 });
+    }
+
+    /** Throws the refusal that names the way out, if the bucket policy locks the person out. */
+    private void explainLockOut(FolderQuery query, ConsoleSession session) {
+        Folder folder = query.folder();
+        try {
+            var _ = FolderListing.of(query, "", s3.at(session, folder.at()));
+        } catch (S3Exception e) {
+            // The caller reports all other refusals.
+            if (Problem.isLockOut(e)) {
+                throw e;
+            }
+        }
     }
 
     /** Returns empty if the bucket never had versioning, or if the person may not know. */

@@ -19,6 +19,14 @@ public record Problem(HttpStatus status, String title, String explanation) {
     private static final Set<String> INVALID_KEY = Set.of(
             "InvalidAccessKeyId", "InvalidClientTokenId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken");
 
+    /** How the gateway begins its advice for a caller whom a bucket policy locks out. */
+    private static final String LOCK_OUT = "Access Denied. The bucket policy";
+
+    public static boolean isLockOut(AwsServiceException failure) {
+        return failure.awsErrorDetails() != null
+                && String.valueOf(failure.awsErrorDetails().errorMessage()).startsWith(LOCK_OUT);
+    }
+
     public static Problem of(Exception failure) {
         return switch (failure) {
             case AwsServiceException aws -> of(aws);
@@ -57,6 +65,9 @@ public record Problem(HttpStatus status, String title, String explanation) {
         }
         if (code.equals("QuotaExceeded")) {
             return quotaExceeded(message);
+        }
+        if (isLockOut(failure)) {
+            return new Problem(HttpStatus.FORBIDDEN, "The bucket policy locks you out", sentence(message));
         }
         return switch (failure.statusCode()) {
             case 403 ->

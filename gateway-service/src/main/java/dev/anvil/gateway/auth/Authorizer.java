@@ -10,6 +10,7 @@ import dev.anvil.policy.DecisionReason;
 import dev.anvil.policy.EffectivePermissions;
 import dev.anvil.policy.Policy;
 import dev.anvil.policy.PolicyDecision;
+import dev.anvil.policy.PolicyKind;
 import dev.anvil.policy.PolicyRequest;
 import dev.anvil.policy.PolicyResult;
 import dev.anvil.policy.RequestPrincipal;
@@ -28,6 +29,8 @@ import org.springframework.stereotype.Component;
 public final class Authorizer {
     private static final DecisionReason NOT_PUBLIC =
             DecisionReason.of("the request has no signature, and the bucket does not allow this to everyone");
+    private static final RequiredPermission DELETE_POLICY =
+            RequiredPermission.of(AppPolicyAction.BUCKET_WRITE, "s3:DeleteBucketPolicy");
 
     private final ParsedBucketSettingsCache<BucketAccessControl> accessControls =
             new ParsedBucketSettingsCache<>(BucketAccessControl::of);
@@ -57,7 +60,25 @@ public final class Authorizer {
                         .limitsAllow(policyRequest(request, CachedConditionKeys.of(request.conditionKeys())))) {
             return new Denial(action, request.resource(), PolicyResult.OUTSIDE_LIMITS.reason(), false);
         }
-        return new Denial(action, request.resource(), reason, implicit);
+        return new Denial(action, request.resource(), reason, implicit, lockOutAdvice(app, request, reason));
+    }
+
+    /**
+     * Returns the way out for a caller who could delete the bucket policy if this policy did not deny it. Requests for
+     * objects get none, because their error must not reveal whether the object exists.
+     */
+    private @Nullable String lockOutAdvice(Caller.App app, AuthorizationRequest request, DecisionReason reason) {
+        Bucket bucket = bucketOf(request.resource());
+        if (bucket == null || reason.kind() != PolicyKind.BUCKET || request.resource() instanceof Resource.OfObject) {
+            return null;
+        }
+        Resource target = new Resource.OfBucket(bucket);
+        if (!callerPoliciesAllow(app, DELETE_POLICY, target, request.conditionKeys())
+                || allows(app, DELETE_POLICY, target, request.conditionKeys())) {
+            return null;
+        }
+        return "The bucket policy denies this, and also its own deletion. A super-admin can delete it with"
+                + " 'anvil admin buckets delete-policy --name " + bucket.name() + "'";
     }
 
     /** Describes an action that {@link #allows(Caller, RequiredPermission, Resource, ConditionContext)} has refused. */

@@ -9,12 +9,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Why policies have denied a request. It is for the logs and the administrators of the tenant; the client learns only
- * that access is denied.
+ * that access is denied, and the advice.
  *
  * @param action the missing permission, such as {@code s3:GetObject}
  * @param allowable whether a further policy of the caller would allow the action
+ * @param advice for a caller whom a bucket policy locks out, or null
  */
-public record Denial(String action, Resource resource, DecisionReason reason, boolean allowable) {
+public record Denial(
+        String action,
+        Resource resource,
+        DecisionReason reason,
+        boolean allowable,
+        @Nullable String advice) {
+    public Denial(String action, Resource resource, DecisionReason reason, boolean allowable) {
+        this(action, resource, reason, allowable, null);
+    }
+
     /** Carries a denial as the cause of an error. */
     private static final class Cause extends RuntimeException {
         private final transient Denial denial;
@@ -40,7 +50,12 @@ public record Denial(String action, Resource resource, DecisionReason reason, bo
     }
 
     public S3ErrorException toError() {
-        return new S3ErrorException(S3ErrorCode.ACCESS_DENIED, S3ErrorCode.ACCESS_DENIED.message(), asCause());
+        return new S3ErrorException(
+                S3ErrorCode.ACCESS_DENIED, addAdviceTo(S3ErrorCode.ACCESS_DENIED.message()), asCause());
+    }
+
+    public String addAdviceTo(String message) {
+        return advice == null ? message : message + ". " + advice;
     }
 
     public Denial withReason(String text) {

@@ -171,6 +171,6 @@ record ApiCaller(
     }
 
     private static ServiceFailure denied(String message, Denial denial) {
-        return RefusalReason.ACCESS_DENIED.failure(message, denial.asCause());
+        return RefusalReason.ACCESS_DENIED.failure(denial.addAdviceTo(message), denial.asCause());
     }
 }

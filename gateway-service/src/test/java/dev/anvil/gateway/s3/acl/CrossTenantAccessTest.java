@@ -133,6 +133,25 @@ class CrossTenantAccessTest {
     }
 
     @Test
+    void onlyCallersWhoAreLockedOutLearnTheWayOut() {
+        String command = "anvil admin buckets delete-policy --name photos";
+        gateway.send("PUT", "/photos?policy", policy("Deny", "*", "s3:ListBucket", "*"));
+        assertThat(gateway.send("GET", "/photos").text()).contains("Denied").doesNotContain(command);
+
+        gateway.send("PUT", "/photos?policy", policy("Deny", "*", "s3:*", "*"));
+        // The console recognizes the beginning of the message.
+        assertThat(gateway.send("GET", "/photos").text()).contains("Access Denied. The bucket policy", command);
+        assertThat(gateway.send("DELETE", "/photos?policy").text()).contains(command);
+        assertThat(gateway.send("GET", "/photos/cat").text()).contains("Denied").doesNotContain(command);
+
+        Caller reader = MemoryGateway.app("acme", new AppPolicy("object:list", "*"));
+        for (Caller other : new Caller[] {reader, OTHER_TENANT, ANONYMOUS, asRoot(OWNER)}) {
+            gateway.as(other);
+            assertThat(gateway.send("GET", "/photos").text()).contains("Denied").doesNotContain(command);
+        }
+    }
+
+    @Test
     void missingObjectIsReportedOnlyWithListPermission() {
         gateway.send("PUT", "/photos?policy", policy("Allow", "*", "s3:GetObject", "photos/*"));
         gateway.as(ANONYMOUS);

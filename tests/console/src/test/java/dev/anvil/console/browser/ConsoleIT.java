@@ -682,6 +682,9 @@ class ConsoleIT {
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("This is not valid JSON");
 
         openSetting("Policy");
+        click("Refuse connections without TLS");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("can lock you out");
+        clickInDialog("Cancel");
         click("Anyone may read the files");
         clickInDialog("Make public");
         assertThat(json()).hasValue(Pattern.compile("arn:aws:s3:::configured/\\*"));
