@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  *
  * <p>A drive that hangs accepts a small shard and never answers. If such drives keep a blob of one stripe from its
  * quorum, their shards are also sent to spare drives, and the first one that is sealed counts (a hedged request).
- * Only drives of the same node take them, so that a node that is merely slow does not lose its part of the blob.
+ * They go only to the same node or to an unused one, so that the blob survives the loss of as many nodes.
  */
 final class InProgressBlobWrite implements AutoCloseable {
     /** Added to the numbers of the attempts of hedges, so that their ids differ from those of both writes of a blob. */
@@ -248,13 +248,18 @@ final class InProgressBlobWrite implements AutoCloseable {
                         new RetryableShardWrite(context, blob, slot.index(), firstAttempt + HEDGE_ATTEMPTS, settled);
                 hedges.add(hedge);
                 for (DriveId spare : List.copyOf(spares)) {
-                    if (!hedge.isAlive() && hedge.mayTryAgain() && isInNodeOf(slot, spare)) {
+                    if (!hedge.isAlive() && hedge.mayTryAgain() && (isInNodeOf(slot, spare) || isInUnusedNode(spare))) {
                         spares.remove(spare);
                         startOn(spare, hedge, stripes == 1);
                     }
                 }
             }
         }
+    }
+
+    private boolean isInUnusedNode(DriveId drive) {
+        return Stream.concat(slots.stream(), hedges.stream())
+                .noneMatch(slot -> slot.isAlive() && isInNodeOf(slot, drive));
     }
 
     private boolean isInNodeOf(RetryableShardWrite slot, DriveId drive) {

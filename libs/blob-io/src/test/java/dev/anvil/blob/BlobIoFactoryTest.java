@@ -353,6 +353,15 @@ final class BlobIoFactoryTest extends OnFakeDrives {
     }
 
     @Test
+    void shardsOfSlowDrivesGoToUnusedNodes() throws IOException {
+        List<DriveId> eight = drives.add(8);
+        eight.forEach(drive -> drives.get(drive).node = eight.indexOf(drive));
+        eight.subList(0, 2).forEach(drive -> drives.get(drive).trouble = Trouble.SILENT);
+
+        assertThat(write(FOUR_TWO, eight, bytes(3 * UNIT)).shards()).hasSize(6);
+    }
+
+    @Test
     void shardsOfSlowDrivesStayInTheirNode() throws IOException {
         List<DriveId> twelve = drives.add(12);
         for (int i = 0; i < twelve.size(); i++) {
