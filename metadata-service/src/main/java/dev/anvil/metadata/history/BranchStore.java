@@ -48,7 +48,6 @@ public final class BranchStore {
 
     /** A branch begins with the state that its base had at {@code baseTime}. */
     public record Branch(
-            BucketId id,
             BucketName name,
             BucketName base,
             Instant baseTime,
@@ -78,8 +77,14 @@ public final class BranchStore {
         this.globalTransactions = globalTransactions;
     }
 
+    /** @param check can refuse the branch when it holds its rows, but before clients can see it */
     public Branch create(
-            Bucket base, @Nullable PointInTime at, BucketName name, @Nullable Duration lifetime, @Nullable Long quota) {
+            Bucket base,
+            @Nullable PointInTime at,
+            BucketName name,
+            @Nullable Duration lifetime,
+            @Nullable Long quota,
+            Runnable check) {
         if (lifetime != null && (!lifetime.isPositive() || lifetime.compareTo(HistorySettings.MAX_RETENTION) > 0)) {
             throw ServiceFailure.invalid("a branch must expire within the next 10 years, or never");
         }
@@ -87,12 +92,17 @@ public final class BranchStore {
             throw ServiceFailure.invalid("the quota of a branch cannot be negative: " + quota);
         }
         // The name appears only with the quota and the real expiry, so nothing is written to a branch without them.
-        BucketId branch = globalTransactions.execute(_ -> createBucket(base, at, name, lifetime, quota));
+        BucketId branch = globalTransactions.execute(_ -> createBucket(base, at, name, lifetime, quota, check));
         return describe(branch).orElseThrow(RefusalReason.NO_SUCH_BUCKET::failure);
     }
 
     private BucketId createBucket(
-            Bucket base, @Nullable PointInTime at, BucketName name, @Nullable Duration lifetime, @Nullable Long quota) {
+            Bucket base,
+            @Nullable PointInTime at,
+            BucketName name,
+            @Nullable Duration lifetime,
+            @Nullable Long quota,
+            Runnable check) {
         Bucket branch = buckets.create(
                 new NewBucket(name, base.tenant(), base.region(), BranchSettings.of(base)),
                 created -> database.call(
@@ -101,6 +111,12 @@ public final class BranchStore {
                         SqlValues.pointInTime(at),
                         created.id().value()),
                 refused -> delete(refused.id()));
+        try {
+            check.run();
+        } catch (ServiceFailure refusal) {
+            delete(branch.id());
+            throw refusal;
+        }
         if (quota != null) {
             var _ = buckets.setQuota(name, new QuotaChange(quota, null));
         }
@@ -142,7 +158,7 @@ public final class BranchStore {
             BucketName name = names.get(row.id());
             BucketName base = names.get(row.base());
             if (name != null && base != null) {
-                branches.add(new Branch(row.id(), name, base, row.baseTime(), row.expires(), row.lastMerged()));
+                branches.add(new Branch(name, base, row.baseTime(), row.expires(), row.lastMerged()));
             }
         }
         branches.sort(Comparator.comparing(Branch::name));

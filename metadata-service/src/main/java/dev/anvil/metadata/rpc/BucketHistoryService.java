@@ -61,7 +61,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the calls for the history of buckets that a gateway has authorized. */
@@ -321,8 +321,8 @@ final class BucketHistoryService extends UnaryGrpcService {
                 name.value(),
                 "from " + base.name(),
                 () -> at instanceof PointInTime.Time
-                        ? withinQuota(base, () -> branches.create(base, at, name, lifetime, quota))
-                        : branches.create(base, at, name, lifetime, quota));
+                        ? withinQuota(base, check -> branches.create(base, at, name, lifetime, quota, check))
+                        : branches.create(base, at, name, lifetime, quota, () -> {}));
         return CreateBranchResponse.newBuilder()
                 .setBranch(HistoryProtoConverter.message(branch))
                 .build();
@@ -332,15 +332,14 @@ final class BucketHistoryService extends UnaryGrpcService {
      * A branch of an earlier time makes history count. How much is known only afterwards, and the second check also
      * sees the branches that were created at the same time.
      */
-    private BranchStore.Branch withinQuota(Bucket base, Supplier<BranchStore.Branch> creation) {
+    private BranchStore.Branch withinQuota(Bucket base, Function<Runnable, BranchStore.Branch> creation) {
         quotas.requireWithinQuota(base, "a branch of an earlier time");
-        BranchStore.Branch branch = creation.get();
-        expiry.reviewHolds(base.id());
         try {
-            quotas.requireWithinQuota(base, "keeping the objects of that time in a branch");
-            return branch;
+            return creation.apply(() -> {
+                expiry.reviewHolds(base.id());
+                quotas.requireWithinQuota(base, "keeping the objects of that time in a branch");
+            });
         } catch (ServiceFailure refusal) {
-            branches.delete(branch.id());
             expiry.reviewHolds(base.id());
             throw refusal;
         }
