@@ -9,6 +9,12 @@ env:
   VERSION: ${{ github.ref_name }}
   ANVIL_RELEASES: ${{ github.server_url }}/${{ github.repository }}/releases
 jobs:
+  checks:
+    uses: ./.github/workflows/tests.yml
+    with:
+      name: checks
+      command: .ci/run
+
   # The data of all releases, and a rolling upgrade from the last one under load.
   upgrade:
     uses: ./.github/workflows/tests.yml
@@ -18,7 +24,7 @@ jobs:
       command: ./anvil test --ci PreviousVersionsIT && ./anvil test --long upgrades
 
   packages:
-    needs: upgrade
+    needs: [checks, upgrade]
     strategy:
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]

@@ -66,9 +66,11 @@ final class TestCommand {
     boolean run() throws IOException, InterruptedException {
         out.println("Seed " + options.seed());
         if (options.strict()) {
-            // The compiler would otherwise keep classes that it has not analysed.
+            // Maven would otherwise keep classes that were not analysed, and resources that no longer exist.
             for (MavenModule module : modules) {
-                delete(root.resolve(module.folder()).resolve("target/maven-status"));
+                for (String output : List.of("maven-status", "classes", "test-classes")) {
+                    delete(root.resolve(module.folder()).resolve("target").resolve(output));
+                }
             }
         }
         if (options.coverage()) {
