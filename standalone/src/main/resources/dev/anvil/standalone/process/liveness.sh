@@ -10,16 +10,20 @@ restarts_stopped=$2
 dumps=$3
 host=$4
 port=$5
+management_port=$5
 other_host=$6
 other_port=$7
 cores=$(getconf _NPROCESSORS_ONLN)
 
 # Uses only what bash contains, in a process of its own, because connecting can take minutes.
 answers() {
+    # S3 would take the path of the management port for a bucket, and log a refused request.
+    local path=/
+    if [ "$port" = "$management_port" ]; then path=/actuator/health/liveness; fi
     timeout 2 "$BASH" -c '
         exec 3<>"/dev/tcp/$0/$1" || exit 1
-        printf "GET /actuator/health/liveness HTTP/1.1\r\nHost: $0\r\nConnection: close\r\n\r\n" >&3
-        read -r line <&3 && [[ $line == HTTP/* ]]' "$host" "$port" 2>/dev/null
+        printf "GET $2 HTTP/1.1\r\nHost: $0\r\nConnection: close\r\n\r\n" >&3
+        read -r line <&3 && [[ $line == HTTP/* ]]' "$host" "$port" "$path" 2>/dev/null
 }
 
 # Waits for the given seconds. The instance writes nothing, and the system closes the input when the instance ends.
