@@ -16,7 +16,8 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /** The outcomes of SQL functions must be names of {@link RefusalReason}, which the compiler cannot check. */
 class OutcomesTest {
-    private static final Pattern OUTCOME = Pattern.compile("(?:outcome := |return |then |else |refuse\\()'([A-Z_]+)'");
+    private static final Pattern OUTCOME =
+            Pattern.compile("(?:outcome := |return |then |else |refuse\\()'([A-Z_]+)'(?! =)");
 
     /** Outcomes that are not refusals. The Java code that calls the function handles them. */
     private static final Set<String> NO_REFUSALS = Set.of("OK", "BUSY", "LOST", "ADDED", "REPLACED", "DELETED");
