@@ -1,5 +1,6 @@
 package dev.anvil.metadata.blob;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.metadata.Invariants;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -26,25 +28,43 @@ class BlobInterleavingsIT {
     private static final int RUNS = Integer.getInteger("anvil.interleavings", 60);
     private static final int RUNS_UNTIL_NOTICED = 400;
 
+    /** Each sweep reads the blobs of all earlier runs, so in one catalogue the time would grow quadratically. */
+    private static final int RUNS_PER_CATALOGUE = 60;
+
     @SeededTest
     void referencedShardsAreNeverDeleted(long first) {
         AtomicInteger committed = new AtomicInteger();
         AtomicInteger completed = new AtomicInteger();
-        try (RegionalCatalogue catalogue = catalogue()) {
+        AtomicInteger begun = new AtomicInteger();
+        AtomicReference<RegionalCatalogue> catalogue = new AtomicReference<>(catalogue());
+        try {
             int runs = Seed.simulate(first, RUNS, seed -> {
-                BlobSimulation simulation = new BlobSimulation(catalogue, new Random(seed), DisabledRule.NOTHING);
+                if (begun.incrementAndGet() > RUNS_PER_CATALOGUE) {
+                    begun.set(1);
+                    try (RegionalCatalogue used = catalogue.getAndSet(catalogue())) {
+                        assertInvariants(used);
+                    }
+                }
+                BlobSimulation simulation =
+                        new BlobSimulation(requireNonNull(catalogue.get()), new Random(seed), DisabledRule.NOTHING);
                 assertThat(simulation.run()).isEmpty();
                 committed.addAndGet(simulation.committed());
                 completed.addAndGet(simulation.completed());
             });
-            catalogue.usage.aggregate();
-            Invariants.hold(catalogue);
+            assertInvariants(requireNonNull(catalogue.get()));
             // A single run may happen to commit nothing.
             if (runs > 1) {
                 assertThat(committed).as("committed blobs").hasValueGreaterThan(runs);
                 assertThat(completed).as("completed uploads").hasValueGreaterThan(runs / 4);
             }
+        } finally {
+            requireNonNull(catalogue.get()).close();
         }
+    }
+
+    private static void assertInvariants(RegionalCatalogue catalogue) {
+        catalogue.usage.aggregate();
+        Invariants.hold(catalogue);
     }
 
     /** Without any one of the rules a shard is lost, and this test detects it. */
