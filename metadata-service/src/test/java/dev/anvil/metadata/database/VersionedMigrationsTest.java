@@ -45,6 +45,7 @@ class VersionedMigrationsTest {
                     "regional/V6__restored_versions.sql",
                     "09b49483b1f22f1a038ed2235901088a4b276b39ba2a327b2d97b02877b02c50"),
             entry("regional/V7__history.sql", "b9d9e5ebd57a4734ff7d67dce58cf022502bb42d1da0c0c4260d3bf2de089213"),
+            entry("regional/V20__backups.sql", "f69d549f76b27ec5489dcf4db89134e94fd1dcf87b1ec43e44cae40463eb53cd"),
             entry("regional/V15__moved_shards.sql", "1f6c9935f1df28f799a68e8ae97d2f1c5cf24879570c9c27eb5b5d6dc34ec61b"),
             entry(
                     "regional/V16__restrictions_of_changes.sql",
