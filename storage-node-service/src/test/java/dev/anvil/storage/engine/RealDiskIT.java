@@ -78,7 +78,8 @@ class RealDiskIT {
                 .isInstanceOf(DriveFull.class);
         assertThat(kept.size()).isGreaterThan(80);
         assertThat(drive.status().failure()).isEmpty();
-        assertThat(drive.status().usableBytes()).isLessThan(UNIT + SETTINGS.segmentBytes());
+        // The drive measures its space in the background.
+        await().until(() -> drive.status().usableBytes() < UNIT + SETTINGS.segmentBytes());
         kept.forEach(this::assertReadable);
 
         List<ShardId> every = new ArrayList<>();
