@@ -226,6 +226,7 @@ begin
         if may_be_repeated then
             fresh := earlier_commit(b.versioning, present, put.bucket_id, put.key, put.commit_id, put.blob_id);
             if fresh.commit_id is not null then
+                perform wait_for_standbys();
                 outcome := 'OK';
                 version_id := fresh.version_id;
                 modified := fresh.modified;
@@ -307,6 +308,7 @@ begin
     select * into present from object_version o where o.bucket_id = p_bucket and o.key = p_key and o.latest;
     fresh := earlier_commit(versioning, present, p_bucket, p_key, p_commit, null);
     if fresh.commit_id is not null then
+        perform wait_for_standbys();
         outcome := 'OK';
         version_id := fresh.version_id;
         modified := fresh.modified;

@@ -62,11 +62,15 @@ begin
     select * into present from object_version o where o.bucket_id = p_bucket and o.key = p_key and o.latest;
     gone := present;
     if branch and present.delete_marker then
+        perform wait_for_standbys();
         return;
     elsif p_version is not null and present.version_id is distinct from p_version then
         gone := null;
         select * into gone from object_version o
         where o.bucket_id = p_bucket and o.key = p_key and o.version_id = p_version and not o.latest;
+    end if;
+    if gone.key is null then
+        perform wait_for_standbys();
     end if;
     if p_if_match is not null or p_if_unmodified_since is not null or p_if_size is not null then
         -- Deleting an object that does not exist succeeds, whatever the conditions.

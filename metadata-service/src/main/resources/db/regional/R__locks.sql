@@ -14,6 +14,16 @@ begin
     raise exception using errcode = 'AN002', message = p_message, hint = p_reason;
 end $$;
 
+-- Makes the transaction wait for the synchronous standbys, although it changes nothing. A repeated change needs this:
+-- its first attempt is visible without their confirmation if its wait was interrupted, and StandbyBarrier knows of
+-- that only in the process that made the attempt.
+create or replace function wait_for_standbys() returns void language plpgsql as $$
+begin
+    if current_setting('synchronous_standby_names') <> '' then
+        perform pg_logical_emit_message(true, 'anvil', ''::text);
+    end if;
+end $$;
+
 create or replace function null_version() returns uuid language sql immutable parallel safe
 as $$ select '00000000-0000-0000-0000-000000000000'::uuid $$;
 

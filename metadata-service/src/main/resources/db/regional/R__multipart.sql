@@ -46,6 +46,7 @@ begin
     -- The same commit sent again. The part may have been replaced or completed since.
     select b.born into modified from blob b where b.blob_id = p_blob;
     if found then
+        perform wait_for_standbys();
         outcome := 'OK';
         return;
     end if;
@@ -110,6 +111,9 @@ begin
         completed_size, completed_etag, completed_checksums
     from upload u where u.bucket_id = p_bucket and u.upload_id = p_upload and u.key = p_key;
     outcome := case when found then 'OK' else 'NO_SUCH_UPLOAD' end;
+    if completed is not null then
+        perform wait_for_standbys();
+    end if;
 end $$;
 
 -- Second half, in the same transaction, after the caller has checked the parts. p_original_modified is the time of the

@@ -54,8 +54,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /** The catalogue of a region on a separate database, with short methods for common test steps. */
 public final class RegionalCatalogue implements AutoCloseable {
@@ -94,8 +92,8 @@ public final class RegionalCatalogue implements AutoCloseable {
 
     public RegionalCatalogue(ShardDeletionSafetySettings rules, ServedDatabase pool) {
         this.pool = pool;
-        jdbc = JdbcClient.create(pool.dataSource());
-        database = new RegionalDatabase(jdbc, new TransactionTemplate(new JdbcTransactionManager(pool.dataSource())));
+        jdbc = pool.jdbc();
+        database = new RegionalDatabase(jdbc, pool.transactions());
         BlobSqlParameters parameters = new BlobSqlParameters(rules);
         buckets = new RegionalBucketRows(database, rules, WITHOUT_HISTORY);
         commits = new ObjectVersionCommitter(database, parameters);

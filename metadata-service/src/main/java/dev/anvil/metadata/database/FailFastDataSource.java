@@ -10,7 +10,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
 
 /**
  * A connection pool that fails immediately while its database does not respond. Otherwise every request would wait for
@@ -28,6 +30,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
 
     private final HikariDataSource pool;
     private final WriteGuardedDataSource connections;
+    private final StandbyBarrier barrier;
     private final UnpooledConnectionFactory healthCheckConnections;
     private final StartupDatabaseRetry wait;
     private final BooleanSupplier starting;
@@ -36,6 +39,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
     private volatile @Nullable Connection checked;
 
     private volatile boolean reachable = true;
+    private volatile String lastFailure = "";
     private volatile boolean full;
     private volatile boolean usedSinceCheck = true;
 
@@ -47,12 +51,14 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
     FailFastDataSource(
             HikariDataSource pool,
             WriteGuardedDataSource connections,
+            StandbyBarrier barrier,
             UnpooledConnectionFactory healthCheckConnections,
             StartupDatabaseRetry wait,
             BooleanSupplier starting) {
         super(pool);
         this.pool = pool;
         this.connections = connections;
+        this.barrier = barrier;
         this.healthCheckConnections = healthCheckConnections;
         this.wait = wait;
         this.starting = starting;
@@ -63,7 +69,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
     @Override
     public Connection getConnection() throws SQLException {
         if (starting.getAsBoolean()) {
-            return wait.retryUntilReachable(pool::getConnection);
+            return wait.retryUntilReachable(this::borrow);
         }
         if (!reachable) {
             throw new SQLTransientConnectionException("the " + pool.getPoolName() + " database is not reachable");
@@ -71,7 +77,23 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
         if (!usedSinceCheck) {
             usedSinceCheck = true;
         }
-        return super.getConnection();
+        return borrow();
+    }
+
+    private Connection borrow() throws SQLException {
+        Connection connection = pool.getConnection();
+        barrier.passIfNecessary(connection);
+        return connection;
+    }
+
+    /** Other templates would take a commit that no standby has confirmed for a success. */
+    JdbcTemplate statements() {
+        return barrier.statements(this);
+    }
+
+    /** Other managers would take a commit that no standby has confirmed for a success. */
+    PlatformTransactionManager transactions() {
+        return barrier.transactions(this);
     }
 
     /** Returns whether the last check succeeded. */
@@ -130,7 +152,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
             Connection connection = healthCheckConnections.open();
             return responds(connection) ? connection : null;
         } catch (SQLException e) {
-            LOG.debug("Database rejects connections: {}: {}", pool.getPoolName(), e.getMessage());
+            lastFailure = String.valueOf(e.getMessage());
             return null;
         }
     }
@@ -140,9 +162,10 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
         try (var statement = connection.createStatement();
                 var answer = statement.executeQuery(HEALTH_QUERY)) {
             full = answer.next() && answer.getBoolean(1);
+            barrier.passIfNecessary(connection);
             return true;
         } catch (SQLException e) {
-            LOG.debug("Database connection does not respond: {}", e.getMessage());
+            lastFailure = String.valueOf(e.getMessage());
             close(connection);
             return false;
         }
@@ -153,7 +176,10 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
             if (nowReachable) {
                 LOG.info("Database is reachable again: {}", pool.getPoolName());
             } else {
-                LOG.warn("Database is not reachable; requests are rejected until it is: {}", pool.getPoolName());
+                LOG.warn(
+                        "Database is not reachable; requests are rejected until it is: {}: {}",
+                        pool.getPoolName(),
+                        lastFailure);
             }
         }
         reachable = nowReachable;

@@ -1,10 +1,8 @@
 package dev.anvil.metadata.database;
 
-import javax.sql.DataSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -25,8 +23,8 @@ class GlobalDatabaseConfiguration {
 
     @Bean
     @Global
-    PlatformTransactionManager globalTransactionManager(@Global DataSource dataSource) {
-        return new JdbcTransactionManager(dataSource);
+    PlatformTransactionManager globalTransactionManager(@Global FailFastDataSource dataSource) {
+        return dataSource.transactions();
     }
 
     @Bean
@@ -37,8 +35,8 @@ class GlobalDatabaseConfiguration {
 
     @Bean
     @Global
-    JdbcClient globalJdbc(@Global DataSource dataSource) {
-        return JdbcClient.create(dataSource);
+    JdbcClient globalJdbc(@Global FailFastDataSource dataSource) {
+        return JdbcClient.create(dataSource.statements());
     }
 
     @Bean

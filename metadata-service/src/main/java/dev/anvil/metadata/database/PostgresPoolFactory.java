@@ -95,16 +95,18 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
                 pooled, seconds(settings.statementTimeout().plusSeconds(5)));
         PGProperty.LOGIN_TIMEOUT.set(pooled, seconds(settings.connectionTimeout()));
         PGProperty.REWRITE_BATCHED_INSERTS.set(pooled, true);
+        StandbyBarrier barrier = new StandbyBarrier();
+        config.setExceptionOverride(barrier.lostSessionListener());
         WriteGuardedDataSource connections =
-                new WriteGuardedDataSource(new CurrentServerDataSource(address, pooled), check);
+                new WriteGuardedDataSource(barrier.guard(new CurrentServerDataSource(address, pooled)), check);
         config.setDataSource(connections);
         if (meters != null) {
             config.setMetricRegistry(meters);
         }
-        DataSource healthChecks = new CurrentServerDataSource(
-                () -> forHealthChecks(address.get()), properties(settings.healthCheckTimeout()));
+        DataSource healthChecks = barrier.guard(new CurrentServerDataSource(
+                () -> forHealthChecks(address.get()), properties(settings.healthCheckTimeout())));
         return new FailFastDataSource(
-                new HikariDataSource(config), connections, healthChecks::getConnection, wait, () -> starting);
+                new HikariDataSource(config), connections, barrier, healthChecks::getConnection, wait, () -> starting);
     }
 
     /** Uses its own connection, because migrations may take longer than the statement timeout. */

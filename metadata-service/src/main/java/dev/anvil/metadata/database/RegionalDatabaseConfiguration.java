@@ -1,11 +1,9 @@
 package dev.anvil.metadata.database;
 
 import java.util.Optional;
-import javax.sql.DataSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -21,8 +19,8 @@ class RegionalDatabaseConfiguration {
 
     @Bean
     @Regional
-    PlatformTransactionManager regionalTransactionManager(@Regional DataSource dataSource) {
-        return new JdbcTransactionManager(dataSource);
+    PlatformTransactionManager regionalTransactionManager(@Regional FailFastDataSource dataSource) {
+        return dataSource.transactions();
     }
 
     @Bean
@@ -33,8 +31,8 @@ class RegionalDatabaseConfiguration {
 
     @Bean
     @Regional
-    JdbcClient regionalJdbc(@Regional DataSource dataSource) {
-        return JdbcClient.create(dataSource);
+    JdbcClient regionalJdbc(@Regional FailFastDataSource dataSource) {
+        return JdbcClient.create(dataSource.statements());
     }
 
     @Bean

@@ -1,7 +1,6 @@
 package dev.anvil.metadata.database;
 
 import dev.anvil.metadata.MetadataApplication;
-import javax.sql.DataSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.data.jdbc.repository.config.AbstractJdbcConfiguration;
@@ -21,7 +20,7 @@ import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
         transactionManagerRef = "globalTransactionManager")
 class RepositoryConfiguration extends AbstractJdbcConfiguration {
     @Bean
-    NamedParameterJdbcOperations globalOperations(@Global DataSource dataSource) {
-        return new NamedParameterJdbcTemplate(dataSource);
+    NamedParameterJdbcOperations globalOperations(@Global FailFastDataSource dataSource) {
+        return new NamedParameterJdbcTemplate(dataSource.statements());
     }
 }

@@ -16,6 +16,12 @@ public final class SqlState {
 
     private SqlState() {}
 
+    /** Returns whether the connection has failed, or the server has ended the session. */
+    static boolean isLostSession(SQLException failure) {
+        String state = of(failure);
+        return state.startsWith("08") || state.startsWith("57P");
+    }
+
     /** Returns an empty string if the failure did not come from PostgreSQL. */
     public static String of(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

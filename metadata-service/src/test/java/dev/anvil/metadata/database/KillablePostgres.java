@@ -74,7 +74,7 @@ public final class KillablePostgres implements AutoCloseable {
         server.close();
     }
 
-    private void start() throws IOException {
+    void start() throws IOException {
         server = started(port());
     }
 

@@ -3,6 +3,8 @@ package dev.anvil.metadata.database;
 import java.time.Duration;
 import java.time.InstantSource;
 import javax.sql.DataSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** A separate database with a connection pool that is configured like that of the services. */
 public final class ServedDatabase implements AutoCloseable {
@@ -22,6 +24,14 @@ public final class ServedDatabase implements AutoCloseable {
 
     public DataSource dataSource() {
         return pool;
+    }
+
+    public JdbcClient jdbc() {
+        return JdbcClient.create(pool.statements());
+    }
+
+    public TransactionTemplate transactions() {
+        return new TransactionTemplate(pool.transactions());
     }
 
     @Override
