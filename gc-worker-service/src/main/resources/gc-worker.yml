@@ -48,8 +48,6 @@ anvil:
     max-share: ${ANVIL_SWEEP_MAX_SHARE:0.01}
   drain:
     concurrency: ${ANVIL_DRAIN_CONCURRENCY:4}
-  move:
-    keep: ${ANVIL_KEEP_MOVED_SHARDS:48h}
   rebalance:
     every: ${ANVIL_REBALANCE_EVERY:24h}
     settle: ${ANVIL_REBALANCE_SETTLE:1m}

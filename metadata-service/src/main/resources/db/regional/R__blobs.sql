@@ -1,8 +1,10 @@
 -- Adds and removes references in one statement, so that a blob in both lists never dies in between. The caller has
 -- checked under the blobs' locks that those it adds references to are live (rule DEAD). A blob without references is
--- dead, and a task to reclaim it is put into the outbox.
+-- dead, and is reclaimed unless a backup refers to it.
 create or replace function change_references(p_taken uuid[], p_dropped uuid[], p_reclaim_delay interval) returns void
 language plpgsql as $$
+declare
+    dead uuid[];
 begin
     if cardinality(p_taken) = 0 and cardinality(p_dropped) = 1 then
         with dropped as (
@@ -13,9 +15,7 @@ begin
             where blob_id = p_dropped[1]
             returning blob_id, state
         )
-        insert into outbox (type, subject, due)
-        select task_type('RECLAIM_BLOB'), blob_id::text, clock_timestamp() + p_reclaim_delay
-        from dropped where state = 2;
+        select array_agg(blob_id) into dead from dropped where state = 2;
     elsif cardinality(p_taken) + cardinality(p_dropped) > 0 then
         perform from blob where blob_id = any (p_taken || p_dropped) order by blob_id for update;
         with change as (
@@ -32,9 +32,10 @@ begin
             where blob_id = change.id
             returning blob_id, state
         )
-        insert into outbox (type, subject, due)
-        select task_type('RECLAIM_BLOB'), blob_id::text, clock_timestamp() + p_reclaim_delay
-        from shifted where state = 2;
+        select array_agg(blob_id) into dead from shifted where state = 2;
+    end if;
+    if dead is not null then
+        perform reclaim_or_keep(dead, p_reclaim_delay);
     end if;
 end $$;
 
@@ -67,7 +68,10 @@ begin
     with released as (
         update blob r set dead_at = (select dead_at from blob where blob_id = r.retired_from), retired_from = null
         where r.blob_id = any (retired) and r.state = 2 and (select state from blob where blob_id = r.retired_from) = 2
-        returning r.blob_id)
+        returning r.blob_id
+    ), no_longer_kept as (
+        delete from kept_blob where blob_id = any (array(select blob_id from released))
+    )
     insert into outbox (type, subject, due)
     select task_type('RECLAIM_BLOB'), blob_id::text, clock_timestamp() from released;
     delete from stray_shard s
@@ -130,6 +134,7 @@ begin
     delete from stray_shard
     where shard_id = encode(substr(before, 17, 16), 'hex')::uuid
         and drive_id = encode(substr(before, 1, 16), 'hex')::uuid;
+    perform note_repaired_shard(p_blob, before);
     if p_stray then
         perform record_stray_shards(p_blob, p_drive_and_shard);
     end if;
@@ -138,11 +143,11 @@ end $$;
 
 -- Puts new shards into slots of a live blob, if its placement did not change since the caller read it and rule C allows
 -- them. A slot of zeros in p_placement keeps its shard; with another scheme or unit size every slot must be given. The
--- replaced shards become the dead blob p_retired, which is reclaimed after p_keep, but not before p_reclaim_delay.
+-- replaced shards become the dead blob p_retired, which is kept for backups unless their drives need the space.
 create or replace function replace_shards(
     p_blob uuid, p_placement_version integer, p_data smallint, p_parity smallint, p_unit_bytes integer,
     p_placement bytea, p_strays bytea, p_oldest timestamptz, p_newest timestamptz, p_commit_age interval,
-    p_retired uuid, p_keep interval, p_reclaim_delay interval
+    p_retired uuid, p_needs_space boolean, p_reclaim_delay interval
 ) returns text
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -153,7 +158,6 @@ declare
     retired bytea;
     is_valid boolean;
     refusal text;
-    due timestamptz := clock_timestamp() + greatest(p_keep, p_reclaim_delay);
 begin
     select * into known from blob where blob_id = p_blob for update;
     if not found or known.state <> 1 then
@@ -191,7 +195,7 @@ begin
     select string_agg(case when position(slot in merged) > 0 then nothing else slot end, '' order by at) into retired
     from generate_series(0, length(known.placement) - 32, 32) as at, substr(known.placement, at + 1, 32) as slot;
     insert into blob (blob_id, length, born, dead_at, refs, unit_bytes, data, parity, state, placement, retired_from)
-    values (p_retired, known.length, clock_timestamp(), due - p_reclaim_delay, 0, known.unit_bytes, known.data,
+    values (p_retired, known.length, clock_timestamp(), clock_timestamp(), 0, known.unit_bytes, known.data,
         known.parity, 2, retired, p_blob);
     -- The ids of these shards are not derived from p_retired. Without these rows, the sweep would delete them early, and
     -- count them as signs of a catalogue that lost rows.
@@ -200,14 +204,20 @@ begin
     from generate_series(0, length(retired) - 32, 32) as at, substr(retired, at + 1, 32) as slot
     where slot <> nothing
     on conflict (shard_id, drive_id) do update set blob_id = excluded.blob_id;
-    insert into outbox (type, subject, due) values (task_type('RECLAIM_BLOB'), p_retired::text, due);
-    -- Rounded up, so that concurrent moves seldom write this row.
-    if p_keep > p_reclaim_delay then
-        update rebalancing set old_shards_kept_until = date_bin('10 minutes', due, 'epoch') + interval '10 minutes'
-        where old_shards_kept_until is null or old_shards_kept_until < due;
+    perform reclaim_or_keep(array[p_retired], p_reclaim_delay, p_blob);
+    if p_needs_space then
+        perform give_up_blobs(array[p_retired], 'SPACE');
     end if;
     return 'OK';
 end $$;
+
+-- The earlier release calls this during a rolling upgrade, with a time to keep the shards that is zero for full drives.
+create or replace function replace_shards(
+    p_blob uuid, p_placement_version integer, p_data smallint, p_parity smallint, p_unit_bytes integer,
+    p_placement bytea, p_strays bytea, p_oldest timestamptz, p_newest timestamptz, p_commit_age interval,
+    p_retired uuid, p_keep interval, p_reclaim_delay interval
+) returns text language sql
+as $$ select replace_shards($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, p_keep = interval '0', $13) $$;
 
 -- Puts a repair task into the outbox, at most one per blob within p_quiet. A successful swap_shard allows the next one
 -- at once.

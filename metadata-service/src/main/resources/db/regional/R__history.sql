@@ -95,13 +95,22 @@ create or replace function release_versions(p_versions object_version[], p_recla
 language plpgsql as $$
 declare
     blobs uuid[] := array(select blob_id from unnest(p_versions) where blob_id is not null);
+    -- For each of the blobs, the position of its version.
+    owners bigint[] := array(select ordinality from unnest(p_versions) with ordinality where blob_id is not null);
     v record;
 begin
-    for v in select bucket_id, commit_id from unnest(p_versions) where part_count > 0 loop
+    for v in select bucket_id, commit_id, ordinality from unnest(p_versions) with ordinality where part_count > 0 loop
         with gone as (delete from version_part where bucket_id = v.bucket_id and commit_id = v.commit_id returning *)
-        select blobs || array_agg(blob_id) filter (where blob_id is not null) into blobs from gone;
+        select blobs || array_agg(blob_id), owners || array_agg(v.ordinality) into blobs, owners
+        from gone where blob_id is not null;
     end loop;
     perform change_references('{}', blobs, p_reclaim_delay);
+    if exists (select from kept_blob where blob_id = any (blobs)) then
+        update kept_blob k set object_hash = object_hash(version.bucket_id, version.key)
+        from unnest(blobs, owners) as released (id, owner)
+        join unnest(p_versions) with ordinality as version on version.ordinality = released.owner
+        where k.blob_id = released.id;
+    end if;
     return (select coalesce(sum(length), 0) from blob where blob_id = any (blobs) and state = 2);
 end $$;
 
@@ -449,6 +458,9 @@ begin
             select content_id(one) from unnest(gone) as one where not delete_marker
             except select content_id(one) from unnest(gone) as one where bucket_id = p_bucket) as elsewhere);
     perform release_versions(gone, p_reclaim_delay);
+    if give_up_object(changes || family, p_key, most_parts) then
+        more := true;
+    end if;
 end $$;
 
 -- Up to p_limit branches of a bucket, at any depth and each before its own branches, that have a row of an object with

@@ -30,11 +30,9 @@ public final class RebalancingProgressFormatter {
 
     /** Explains why more space is used after shards have moved. */
     public static Optional<String> oldShards(Rebalancing rebalancing) {
-        return rebalancing.oldShardsKeptSeconds() == 0
-                ? Optional.empty()
-                : Optional.of("the used space includes the old copies of moved shards for about "
-                        + HumanReadableText.about(Duration.ofSeconds(rebalancing.oldShardsKeptSeconds()))
-                        + " more, because backups of the catalogue refer to them (ANVIL_KEEP_MOVED_SHARDS)");
+        return rebalancing.keepsOldShards()
+                ? Optional.of("the used space includes moved and deleted shards that backups refer to")
+                : Optional.empty();
     }
 
     private static String idle(Rebalancing rebalancing) {

@@ -24,16 +24,16 @@ class RebalancingProgressFormatterTest {
 
     @Test
     void explainsTheUsedSpaceWhileOldShardsAreKept() {
-        assertThat(RebalancingProgressFormatter.oldShards(new Rebalancing(Rebalancing.State.IDLE, 0, 0, 0, 0, "", 0)))
-                .isEmpty();
         assertThat(RebalancingProgressFormatter.oldShards(
-                                new Rebalancing(Rebalancing.State.IDLE, 0, 0, 0, 0, "", 72_000))
+                        new Rebalancing(Rebalancing.State.IDLE, 0, 0, 0, 0, "", false)))
+                .isEmpty();
+        assertThat(RebalancingProgressFormatter.oldShards(new Rebalancing(Rebalancing.State.IDLE, 0, 0, 0, 0, "", true))
                         .orElseThrow())
-                .contains("old copies of moved shards for about 20 h more");
+                .contains("shards that backups refer to");
     }
 
     private static String text(Rebalancing.State state, long remaining, long seconds, long failed) {
         return RebalancingProgressFormatter.of(
-                new Rebalancing(state, 1L << 30, remaining, seconds, failed, "2026-01-01T00:00:00Z", 0));
+                new Rebalancing(state, 1L << 30, remaining, seconds, failed, "2026-01-01T00:00:00Z", false));
     }
 }

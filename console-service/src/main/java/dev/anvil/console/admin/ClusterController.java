@@ -124,7 +124,7 @@ final class ClusterController {
         Rebalancing rebalancing = client.administration(session).rebalancing();
         model.addAttribute("rebalancing", rebalancing);
         model.addAttribute("remaining", Duration.ofSeconds(rebalancing.remainingSeconds()));
-        model.addAttribute("oldShardsKeptFor", Duration.ofSeconds(rebalancing.oldShardsKeptSeconds()));
+        model.addAttribute("keepsOldShards", rebalancing.keepsOldShards());
         return "admin/progress :: rebalancing";
     }
 

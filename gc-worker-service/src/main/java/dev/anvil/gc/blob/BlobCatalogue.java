@@ -6,7 +6,6 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,10 +38,10 @@ public interface BlobCatalogue {
      * Records new shards instead of existing ones, which are then reclaimed.
      *
      * @param replacements some shards with the scheme of the blob, or all shards with another one
-     * @param keep the minimum time for which the replaced shards stay on their drives
+     * @param needsSpace whether the replaced shards are deleted even if a backup refers to them
      * @return false if the blob is no longer live, or its placement has changed since it was read
      */
-    boolean replace(BlobLayout replacements, int placementVersion, Duration keep);
+    boolean replace(BlobLayout replacements, int placementVersion, boolean needsSpace);
 
     /** Returns the first live blobs after {@code after} and up to {@code last}, ordered by id. */
     List<BlobStatus.Live> liveBlobs(BlobId after, BlobId last, int limit);

@@ -14,7 +14,6 @@ import dev.anvil.model.ShardPlacement;
 import dev.anvil.placement.ShardRelocationPlan;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,32 +32,28 @@ public final class BlobMover {
     private final BlobRewriter rewriter;
     private final DamageListener damageListener;
     private final Predicate<DriveId> isInService;
-    private final Duration keep;
 
     /**
      * @param damageListener is notified of a lost shard that the blob still has after the move
      * @param isInService whether a drive may become the location of a shard
-     * @param keep how long replaced shards stay on their drives
      */
     public BlobMover(
             BlobCatalogue catalogue,
             BlobRepairer repairer,
             BlobRewriter rewriter,
             DamageListener damageListener,
-            Predicate<DriveId> isInService,
-            Duration keep) {
+            Predicate<DriveId> isInService) {
         this.catalogue = catalogue;
         this.repairer = repairer;
         this.rewriter = rewriter;
         this.damageListener = damageListener;
         this.isInService = isInService;
-        this.keep = keep;
     }
 
     /** With {@code needsSpace}, the replaced shards are deleted as soon as running reads allow it. */
     public MoveResult move(BlobStatus.Live blob, ShardRelocationPlan relocation, boolean needsSpace) {
         Queue<ShardDamage> losses = new ConcurrentLinkedQueue<>();
-        MoveResult result = move(blob, relocation, needsSpace ? Duration.ZERO : keep, damage -> {
+        MoveResult result = move(blob, relocation, needsSpace, damage -> {
             if (damage.isLoss() && losses.stream().noneMatch(known -> known.slot() == damage.slot())) {
                 losses.add(damage);
             }
@@ -72,7 +67,7 @@ public final class BlobMover {
     }
 
     private MoveResult move(
-            BlobStatus.Live blob, ShardRelocationPlan relocation, Duration keep, DamageListener damage) {
+            BlobStatus.Live blob, ShardRelocationPlan relocation, boolean needsSpace, DamageListener damage) {
         if (!areInService(relocation)) {
             return new MoveResult.Refused("a target drive is not in service, or other nodes cannot reach it");
         }
@@ -96,7 +91,7 @@ public final class BlobMover {
             return new MoveResult.Refused("a target drive is no longer in service");
         }
         try {
-            if (catalogue.replace(replacements, blob.placementVersion(), keep)) {
+            if (catalogue.replace(replacements, blob.placementVersion(), needsSpace)) {
                 return new MoveResult.Moved();
             }
         } catch (ServiceFailure e) {

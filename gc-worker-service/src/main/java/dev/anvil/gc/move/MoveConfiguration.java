@@ -9,29 +9,22 @@ import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.membership.NodeState;
 import java.util.List;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(MoveSettings.class)
 @Import(HealthyTargetDriveSelector.class)
 class MoveConfiguration {
     @Bean
     BlobMover blobMover(
-            BlobCatalogue catalogue,
-            BlobIoFactory blobs,
-            ShardPlacementClient placements,
-            MembershipLink membership,
-            MoveSettings settings) {
+            BlobCatalogue catalogue, BlobIoFactory blobs, ShardPlacementClient placements, MembershipLink membership) {
         return new BlobMover(
                 catalogue,
                 blobs.repairer(),
                 blobs.rewriter(),
                 damage -> placements.noteDamage(damage.blob(), List.of(damage.slot()), "move"),
-                drive -> isInService(membership.current(), drive),
-                settings.keep());
+                drive -> isInService(membership.current(), drive));
     }
 
     static boolean isInService(ClusterView view, DriveId id) {

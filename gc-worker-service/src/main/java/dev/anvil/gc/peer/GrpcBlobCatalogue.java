@@ -30,7 +30,6 @@ import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,11 +97,11 @@ final class GrpcBlobCatalogue implements BlobCatalogue, ShardPlacementClient {
 
     /** The call is never repeated, so a refusal proves that the catalogue does not refer to the new shards. */
     @Override
-    public boolean replace(BlobLayout replacements, int placementVersion, Duration keep) {
+    public boolean replace(BlobLayout replacements, int placementVersion, boolean needsSpace) {
         ReplaceShardsRequest request = ReplaceShardsRequest.newBuilder()
                 .setReplacements(BlobProtoConverter.message(replacements))
                 .setPlacementVersion(placementVersion)
-                .setKeepMillis(keep.toMillis())
+                .setNeedsSpace(needsSpace)
                 .build();
         return CatalogueCallExecutor.callOnce(() -> {
             try {

@@ -35,8 +35,8 @@ public final class FakeCatalogue implements BlobCatalogue {
     /** Shards that are old enough to be garbage if nothing refers to them. */
     public final Set<ShardId> old = new HashSet<>();
 
-    /** For how long replaced shards were to be kept. */
-    public final Set<Duration> keepTimes = new HashSet<>();
+    /** Whether the space of replaced shards was needed at once. */
+    public final Set<Boolean> neededSpace = new HashSet<>();
 
     /** Whether replacements are executed, but fail for the caller. */
     public boolean losesAnswers;
@@ -105,7 +105,7 @@ public final class FakeCatalogue implements BlobCatalogue {
     }
 
     @Override
-    public boolean replace(BlobLayout replacements, int placementVersion, Duration keep) {
+    public boolean replace(BlobLayout replacements, int placementVersion, boolean needsSpace) {
         if (refusal.isPresent()) {
             throw refusal.get().failure();
         }
@@ -119,7 +119,7 @@ public final class FakeCatalogue implements BlobCatalogue {
                         : Map.of());
         shards.putAll(replacements.shards());
         blobs.put(replacements.blob(), new BlobStatus.Live(with(replacements, shards), placementVersion + 1));
-        keepTimes.add(keep);
+        neededSpace.add(needsSpace);
         if (losesAnswers) {
             throw new ServiceFailure(ServiceFailure.Kind.UNAVAILABLE, "NO_ANSWER", "the answer was lost");
         }

@@ -12,7 +12,6 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +23,6 @@ import java.util.function.BiConsumer;
 
 /** Creates the ids of new shards without any content. */
 public final class FakeShardWrites implements BlobRepairer, BlobRewriter {
-    public static final Duration KEEP = Duration.ofDays(2);
 
     public final Set<DriveId> refusing = new HashSet<>();
     public final Set<DriveId> removed = new HashSet<>();
@@ -35,7 +33,7 @@ public final class FakeShardWrites implements BlobRepairer, BlobRewriter {
     public BiConsumer<BlobLayout, DamageListener> onWrite = (_, _) -> {};
 
     public BlobMover mover(BlobCatalogue catalogue) {
-        return new BlobMover(catalogue, this, this, reported::add, drive -> !removed.contains(drive), KEEP);
+        return new BlobMover(catalogue, this, this, reported::add, drive -> !removed.contains(drive));
     }
 
     @Override

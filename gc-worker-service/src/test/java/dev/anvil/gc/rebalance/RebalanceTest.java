@@ -97,7 +97,7 @@ class RebalanceTest {
         assertThat(early.movedBytes() + early.remainingBytes().orElseThrow()).isEqualTo(loads.getMin());
         assertThat(early.bytesPerSecond()).isEqualTo(10_000);
         assertThat(rebalancing.reports.getLast().finished()).isTrue();
-        assertThat(catalogue.keepTimes).containsExactly(FakeShardWrites.KEEP);
+        assertThat(catalogue.neededSpace).containsExactly(false);
         assertThat(slept).as("pauses without clients").isZero();
 
         rebalancing.reports.clear();
@@ -175,14 +175,14 @@ class RebalanceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"84, P2D", "86, PT0S", "95, PT0S"})
-    void releasesTheSpaceOfFullDrivesAtOnce(int percentUsed, Duration kept) throws InterruptedException {
+    @CsvSource({"84, false", "86, true", "95, true"})
+    void releasesTheSpaceOfFullDrivesAtOnce(int percentUsed, boolean needsSpace) throws InterruptedException {
         store(200, FOUR_TWO, addDrives(6, CAPACITY * percentUsed / 100));
         addDrives(1, 0);
 
         run();
 
-        assertThat(catalogue.keepTimes).containsExactly(kept);
+        assertThat(catalogue.neededSpace).containsExactly(needsSpace);
     }
 
     /** The replaced shards stay, so a rewrite only adds bytes. History is deleted when less than 15 % are free. */

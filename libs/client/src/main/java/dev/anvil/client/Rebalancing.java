@@ -12,7 +12,7 @@ import java.time.temporal.ChronoUnit;
  * @param remainingSeconds the expected time until the end; 0 if it is not known
  * @param failedBlobs the blobs that could not be moved, which the next pass tries again
  * @param started the start of the pass; empty if there was none
- * @param oldShardsKeptSeconds how much longer replaced shards count as used space; 0 if there are none
+ * @param keepsOldShards whether the used space includes moved or deleted shards that backups refer to
  */
 public record Rebalancing(
         State state,
@@ -21,7 +21,7 @@ public record Rebalancing(
         long remainingSeconds,
         long failedBlobs,
         String started,
-        long oldShardsKeptSeconds) {
+        boolean keepsOldShards) {
     /** What the rebalancing does at the moment. */
     public enum State {
         IDLE,
@@ -51,7 +51,7 @@ public record Rebalancing(
                         : Instant.ofEpochMilli(message.getStartedMillis())
                                 .truncatedTo(ChronoUnit.SECONDS)
                                 .toString(),
-                message.getOldShardsKeptSeconds());
+                message.getKeepsOldShards());
     }
 
     public long totalBytes() {

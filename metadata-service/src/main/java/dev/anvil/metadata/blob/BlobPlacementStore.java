@@ -56,6 +56,8 @@ public final class BlobPlacementStore {
                         select blob_id, state, placement_version, case when state <> 3 then pack_blob(blob) end as packed,
                             case when state = 2 then ceil(1000 * greatest(
                                 extract(epoch from dead_at + :delay::interval - clock_timestamp()),
+                                -- A task for a kept blob can come from a restored queue, or from the earlier release.
+                                (select 86400 from kept_blob where kept_blob.blob_id = blob.blob_id),
                                 -- Nothing is reclaimed while the sweep is halted.
                                 (select case when halted_at is null then 0 else 60 end from catalogue)))
                             else 0 end as wait
@@ -161,9 +163,9 @@ public final class BlobPlacementStore {
      * with a new id, so they are reclaimed and not swept. If this returns false, the new shards are garbage.
      *
      * @param replacements the new shards: some of them with the scheme of the blob, or all with another one
-     * @param keep how long the replaced shards stay, if this is longer than {@link #reclaimDelay()}
+     * @param needsSpace whether the replaced shards are deleted even if a backup refers to them
      */
-    public boolean replaceShards(BlobLayout replacements, int placementVersion, Duration keep) {
+    public boolean replaceShards(BlobLayout replacements, int placementVersion, boolean needsSpace) {
         Instant created = replacements.shards().values().stream()
                 .map(shard -> shard.shard().createdAt())
                 .findAny()
@@ -172,12 +174,12 @@ public final class BlobPlacementStore {
         new BlobSqlParameters(settings).put(parameters, replacements, null);
         parameters.put("version", placementVersion);
         parameters.put("retired", BlobId.create(created).value());
-        parameters.put("keep", SqlValues.interval(keep));
+        parameters.put("needsSpace", needsSpace);
         String outcome = database.statement(
                 jdbc -> jdbc.sql("""
                         select replace_shards(:blob, :version, :data::smallint, :parity::smallint, :unitBytes,
                             :placement, :strays, :oldest, :newest, :commitAge::interval,
-                            :retired, :keep::interval, :reclaimDelay::interval)""").params(parameters).query(String.class).single());
+                            :retired, :needsSpace::boolean, :reclaimDelay::interval)""").params(parameters).query(String.class).single());
         return isReplaced(outcome);
     }
 

@@ -37,7 +37,7 @@ public final class RebalancingPassStore {
      * The running pass, or else the last one.
      *
      * @param remainingBytes assumes that ranges that were not examined yet are like the others
-     * @param oldShardsKeptFor how much longer shards that were replaced in any pass or drain stay on their drives
+     * @param keepsOldShards whether moved or deleted shards stay on their drives, because backups refer to them
      */
     public record Pass(
             long number,
@@ -48,7 +48,7 @@ public final class RebalancingPassStore {
             long bytesPerSecond,
             long failedBlobs,
             Optional<Instant> started,
-            Duration oldShardsKeptFor) {
+            boolean keepsOldShards) {
         public Optional<Duration> remainingTime() {
             return state == State.MOVING && bytesPerSecond > 0
                     ? Optional.of(Duration.ofSeconds(Math.ceilDiv(remainingBytes, bytesPerSecond)))
@@ -112,7 +112,7 @@ public final class RebalancingPassStore {
     public Pass current() {
         return database.statement(jdbc -> jdbc.sql("""
                         select pass, paused, started, sums.*,
-                            greatest(0, extract(epoch from old_shards_kept_until - now()))::bigint as kept_seconds
+                            (select min(backup) from kept_blob) is not null as keeps_old_shards
                         from rebalancing, (
                             select coalesce(array_agg(number order by number) filter (where not finished), '{}')
                                     as open,
@@ -153,6 +153,6 @@ public final class RebalancingPassStore {
                 row.getLong("failed"),
                 Optional.ofNullable(row.getObject("started", OffsetDateTime.class))
                         .map(OffsetDateTime::toInstant),
-                Duration.ofSeconds(row.getLong("kept_seconds")));
+                row.getBoolean("keeps_old_shards"));
     }
 }

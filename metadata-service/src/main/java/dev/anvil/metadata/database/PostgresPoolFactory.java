@@ -2,8 +2,12 @@ package dev.anvil.metadata.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.PostgresUrl;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
@@ -113,9 +117,22 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
     private void migrate(Schema schema, Supplier<PostgresUrl> address, StartupDatabaseRetry wait) {
         DataSource dataSource = new CurrentServerDataSource(address, properties(settings.connectionTimeout()));
         wait.retryUntilReachable(() -> {
+            requireNoUnfinishedRestore(schema, dataSource);
             schema.migrate(dataSource);
             return schema;
         });
+    }
+
+    /** Such a database lacks rows, and its deletions of shards are not halted yet. */
+    private static void requireNoUnfinishedRestore(Schema schema, DataSource dataSource) throws SQLException {
+        try (Connection connection = dataSource.getConnection();
+                ResultSet found = connection.getMetaData().getSchemas(null, Schema.UNFINISHED_RESTORE)) {
+            InvalidSettingException.throwIf(
+                    found.next(),
+                    schema + "_DATABASE_URL",
+                    "a database whose restore has not finished",
+                    "wait for `anvil backup restore`, or repeat it if it was interrupted");
+        }
     }
 
     UnpooledConnectionFactory directConnections(Schema schema, String variable, String url) {

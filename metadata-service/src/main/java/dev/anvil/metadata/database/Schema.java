@@ -5,6 +5,8 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.MigrationState;
+import org.flywaydb.core.api.MigrationVersion;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.api.migration.JavaMigration;
 
 /**
@@ -14,6 +16,9 @@ import org.flywaydb.core.api.migration.JavaMigration;
 public enum Schema {
     GLOBAL("classpath:db/global"),
     REGIONAL("classpath:db/regional");
+
+    /** A schema with this name marks a database into which a backup has been loaded only in part. */
+    public static final String UNFINISHED_RESTORE = "anvil_restore";
 
     private final String migrations;
 
@@ -26,14 +31,28 @@ public enum Schema {
      * an older release does not touch the schema, because it would replace the newer functions with its own.
      */
     public void migrate(DataSource dataSource) {
-        Flyway flyway = Flyway.configure()
-                .dataSource(dataSource)
-                .locations(migrations)
-                .javaMigrations(javaMigrations())
-                .load();
+        Flyway flyway = flyway(dataSource).load();
         if (!isLater(flyway.info())) {
             flyway.migrate();
         }
+    }
+
+    /**
+     * Creates the tables as they were in this version, for the rows of a backup. Functions follow with
+     * {@link #migrate}, because they need the newest tables. Returns false if this release does not know the version.
+     */
+    public boolean createTables(DataSource dataSource, String version) {
+        FluentConfiguration tables = flyway(dataSource).repeatableSqlMigrationPrefix("none");
+        MigrationVersion target = MigrationVersion.fromVersion(version);
+        if (Arrays.stream(tables.load().info().all()).noneMatch(known -> target.equals(known.getVersion()))) {
+            return false;
+        }
+        tables.target(target).load().migrate();
+        return true;
+    }
+
+    private FluentConfiguration flyway(DataSource dataSource) {
+        return Flyway.configure().dataSource(dataSource).locations(migrations).javaMigrations(javaMigrations());
     }
 
     private JavaMigration[] javaMigrations() {

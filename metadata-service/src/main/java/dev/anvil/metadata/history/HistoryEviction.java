@@ -7,6 +7,7 @@ import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.usage.OwnedBucketRows;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.TenantId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,6 +36,8 @@ public final class HistoryEviction {
 
     /** More than the existing and the deleted buckets of one tenant. */
     private static final int MAX_BUCKETS = 30_000;
+
+    private static final Duration GIVE_UP_TIME = Duration.ofSeconds(1);
 
     /** The size of the blobs that are unused now, and whether no history remains that could be deleted. */
     public record Dropped(long bytes, boolean exhausted) {}
@@ -84,11 +87,35 @@ public final class HistoryEviction {
     }
 
     /**
-     * Deletes history until blobs of this size are unused, for some seconds at most. Deletes nothing while the deletion
-     * of shards is halted, because no space would become free.
+     * Gives up what only backups refer to, and then deletes history, until blobs of this size are unused, for some
+     * seconds at most. Deletes nothing while the deletion of shards is halted, because no space would become free.
      */
     public Dropped dropOldest(long bytes) {
-        return deletionHalt.state().isHalted() ? new Dropped(0, true) : drop(ScarceSpace.DRIVES, bytes, Long.MAX_VALUE);
+        if (deletionHalt.state().isHalted()) {
+            return new Dropped(0, true);
+        }
+        long givenUp = giveUpKeptBlobs(bytes);
+        if (givenUp > 0) {
+            return new Dropped(givenUp, false);
+        }
+        Dropped dropped = drop(ScarceSpace.DRIVES, bytes, Long.MAX_VALUE);
+        // The backups would keep the blobs of this history.
+        long _ = giveUpKeptBlobs(dropped.bytes());
+        return dropped;
+    }
+
+    private long giveUpKeptBlobs(long bytes) {
+        LoopDeadline limit = LoopDeadline.of(GIVE_UP_TIME);
+        long freed = 0;
+        long step;
+        do {
+            step = database.value(Long.class, "select give_up_space(?, ?)", bytes - freed, HistoryExpiry.ROWS_PER_STEP);
+            freed += step;
+        } while (step > 0 && freed < bytes && !limit.isReached());
+        if (freed > 0) {
+            LOG.warn("Shards of backups are deleted, because the drives have little free space: {} bytes", freed);
+        }
+        return freed;
     }
 
     /**

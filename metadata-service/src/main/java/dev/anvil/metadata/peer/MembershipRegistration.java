@@ -3,6 +3,7 @@ package dev.anvil.metadata.peer;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
+import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.membership.NodeAnnouncement;
 import dev.anvil.runtime.membership.NodeName;
@@ -60,6 +61,11 @@ public final class MembershipRegistration implements ApplicationListener<GrpcSer
                     channels, members, processNodeId, NodeName.of(settings.nodeName()), () -> described);
             link.start();
         }
+    }
+
+    /** Returns an empty view while this service is not registered. */
+    public synchronized ClusterView view() {
+        return link == null ? ClusterView.EMPTY : link.current();
     }
 
     @Override

@@ -52,7 +52,6 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.message.UuidBytes;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -122,7 +121,7 @@ final class BlobCatalogueService extends UnaryGrpcService {
         boolean replaced = blobs.replaceShards(
                 read(request.getReplacements(), BlobProtoConverter::layout),
                 request.getPlacementVersion(),
-                Duration.ofMillis(request.getKeepMillis()));
+                request.getNeedsSpace());
         return ReplaceShardsResponse.newBuilder().setReplaced(replaced).build();
     }
 

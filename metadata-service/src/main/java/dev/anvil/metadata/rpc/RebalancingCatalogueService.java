@@ -99,7 +99,7 @@ final class RebalancingCatalogueService extends UnaryGrpcService {
                 .setMovedBytes(pass.movedBytes())
                 .setRemainingBytes(pass.remainingBytes())
                 .setFailedBlobs(pass.failedBlobs())
-                .setOldShardsKeptSeconds(pass.oldShardsKeptFor().toSeconds())
+                .setKeepsOldShards(pass.keepsOldShards())
                 .setStartedMillis(pass.started().map(Instant::toEpochMilli).orElse(0L));
         pass.remainingTime().ifPresent(time -> status.setRemainingSeconds(time.toSeconds()));
         return status.build();

@@ -63,7 +63,7 @@ public final class SecretEncryptor {
     }
 
     /** Returns an id that distinguishes keys without revealing anything about them. */
-    private static String idOf(byte[] key) {
+    public static String idOf(byte[] key) {
         return HexFormat.of().formatHex(Hashes.hmacSha256(key, "anvil-secret-key-id"), 0, KEY_ID_BYTES);
     }
 }

@@ -4,9 +4,15 @@ import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.metadata.usage.ReportedUsageRows;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /** One round of maintenance of the regional catalogue. */
@@ -46,6 +52,7 @@ public final class CatalogueMaintenance {
                 () -> repeat("forget_commits", commitRetention),
                 () -> repeat("forget_deleted_versions", DELETION_MEMORY),
                 () -> repeat("drop_events", EVENT_RETENTION),
+                this::releaseKeptBlobs,
                 overdueReclaims::scheduleReclaims,
                 this::advanceEpoch,
                 () -> reported.ifPresent(rows -> rows.report(usage)));
@@ -61,6 +68,29 @@ public final class CatalogueMaintenance {
         }
         if (failure != null) {
             throw failure;
+        }
+    }
+
+    /** Records which drives the backups have lost. A node that is down for a while still has its shards. */
+    void noteDrivesOfBackups(ClusterView view) {
+        List<NodeView> nodes = view.nodes(NodeRole.STORAGE);
+        if (view.settling() || nodes.isEmpty()) {
+            return;
+        }
+        Object present = nodes.stream()
+                .filter(node -> !node.state().isWorseThan(NodeState.DOWN))
+                .flatMap(node -> node.drives().stream())
+                .filter(DriveView::readable)
+                .map(drive -> drive.id().value())
+                .toArray(UUID[]::new);
+        database.call("select note_drives_of_backups(?)", present);
+    }
+
+    private void releaseKeptBlobs() {
+        for (int batch = 0; batch < MAX_BATCHES; batch++) {
+            if (database.value(Integer.class, "select release_kept_blobs(?)", ROWS_PER_BATCH) == 0) {
+                return;
+            }
         }
     }
 

@@ -31,6 +31,7 @@ final class OverdueReclaimScheduler {
                 update blob set dead_at = clock_timestamp()
                 where blob_id = any (array(select blob_id from looked where state = 2))
                     and state = 2 and dead_at < clock_timestamp() - :overdue::interval
+                    and not exists (select from kept_blob where kept_blob.blob_id = blob.blob_id)
                 returning blob_id
             ), told as (
                 insert into outbox (type, subject, due) select 1, blob_id::text, clock_timestamp() from late

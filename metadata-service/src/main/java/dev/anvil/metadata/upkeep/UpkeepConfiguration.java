@@ -3,6 +3,7 @@ package dev.anvil.metadata.upkeep;
 import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.peer.MembershipRegistration;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.metadata.usage.ReportedUsageRows;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -21,9 +22,13 @@ class UpkeepConfiguration {
             RegionalUsageStore usage,
             Optional<ReportedUsageRows> reported,
             ShardDeletionSafetySettings shardAgeSettings,
-            UpkeepSettings upkeepSettings) {
+            UpkeepSettings upkeepSettings,
+            MembershipRegistration membership) {
         CatalogueMaintenance upkeep =
                 new CatalogueMaintenance(database, usage, reported, shardAgeSettings.commitRetention());
-        return BackgroundTask.every(upkeepSettings.pause(), "upkeep", upkeep::run);
+        return BackgroundTask.every(upkeepSettings.pause(), "upkeep", () -> {
+            upkeep.run();
+            upkeep.noteDrivesOfBackups(membership.view());
+        });
     }
 }

@@ -65,9 +65,9 @@ class RebalancingIT {
         BlobLayout blob = put("k");
         BlobLayout replacements = replacements(blob, blob.scheme(), 1, 4);
 
-        assertThat(CATALOGUE.blobs.replaceShards(replacements, 0, DAY)).isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(replacements, 0, false)).isTrue();
         BlobStatus.Dead retired = lastRetired();
-        assertThat(CATALOGUE.blobs.replaceShards(replacements, 0, DAY))
+        assertThat(CATALOGUE.blobs.replaceShards(replacements, 0, false))
                 .as("repeated")
                 .isTrue();
 
@@ -77,8 +77,7 @@ class RebalancingIT {
         assertThat(layoutOf("k").shards()).isEqualTo(expected);
         assertThat(retired.layout().shards())
                 .isEqualTo(Map.of(1, blob.shards().get(1), 4, blob.shards().get(4)));
-        assertThat(retired.reclaimableIn()).isBetween(DAY.minusMinutes(5), DAY);
-        assertThat(passes.current().oldShardsKeptFor()).isBetween(DAY.minusMinutes(5), DAY.plusMinutes(10));
+        assertThat(retired.reclaimableIn()).isLessThanOrEqualTo(CATALOGUE.blobs.reclaimDelay());
         assertThat(garbage(blob)).isEmpty();
         assertThat(garbage(replacements)).isEmpty();
 
@@ -87,40 +86,14 @@ class RebalancingIT {
     }
 
     @Test
-    void replacedShardsAreNotKeptForLongerThanTheirBlob() {
-        BlobLayout blob = put("k");
-        assertThat(CATALOGUE.blobs.replaceShards(replacements(blob, blob.scheme(), 1, 4), 0, DAY))
-                .isTrue();
-        BlobId retired = lastRetired().layout().blob();
-        BlobLayout moved = layoutOf("k");
-        assertThat(forget(moved)).as("a live blob").isFalse();
-        assertThat(lastRetired().reclaimableIn()).isGreaterThan(DAY.minusHours(1));
-
-        CATALOGUE.deleteForGood(bucket, "k");
-        assertThat(forget(moved)).isTrue();
-
-        assertThat(CATALOGUE.blobs.lookUp(List.of(retired)).get(retired))
-                .isInstanceOfSatisfying(
-                        BlobStatus.Dead.class,
-                        dead -> assertThat(dead.reclaimableIn()).isLessThanOrEqualTo(CATALOGUE.blobs.reclaimDelay()));
-        assertThat(CATALOGUE
-                        .jdbc
-                        .sql("select count(*) from outbox where subject = ? and due <= now()")
-                        .param(retired.value().toString())
-                        .query(Long.class)
-                        .single())
-                .isOne();
-    }
-
-    @Test
     void schemeChangesWithAllShardsAndTheBlobIsDeletedAsUsual() {
         BlobLayout blob = put("k");
         BlobLayout moved = replacements(blob, blob.scheme(), 0);
-        assertThat(CATALOGUE.blobs.replaceShards(moved, 0, DAY)).isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(moved, 0, false)).isTrue();
         BlobLayout before = layoutOf("k");
         BlobLayout wider = replacements(blob, EIGHT_FOUR, IntStream.range(0, 12).toArray());
 
-        assertThat(CATALOGUE.blobs.replaceShards(wider, 1, Duration.ZERO)).isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(wider, 1, false)).isTrue();
 
         assertThat(layoutOf("k")).isEqualTo(wider);
         BlobStatus.Dead retired = lastRetired();
@@ -142,20 +115,20 @@ class RebalancingIT {
         assertThat(CATALOGUE.blobs.swapShard(blob.blob(), 0, 0, shard(Instant.now())))
                 .isTrue();
 
-        assertThat(CATALOGUE.blobs.replaceShards(wider, 0, DAY))
+        assertThat(CATALOGUE.blobs.replaceShards(wider, 0, false))
                 .as("after a repair")
                 .isFalse();
-        assertThat(CATALOGUE.blobs.replaceShards(wider, 1, DAY)).isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(wider, 1, false)).isTrue();
         assertThat(CATALOGUE.blobs.swapShard(blob.blob(), 0, 1, shard(Instant.now())))
                 .as("a repair with the old scheme")
                 .isFalse();
-        assertThat(CATALOGUE.blobs.replaceShards(replacements(blob, blob.scheme(), 0), 1, DAY))
+        assertThat(CATALOGUE.blobs.replaceShards(replacements(blob, blob.scheme(), 0), 1, false))
                 .as("a move with the old scheme")
                 .isFalse();
         assertThat(layoutOf("k")).isEqualTo(wider);
 
         CATALOGUE.deleteForGood(bucket, "k");
-        assertThat(CATALOGUE.blobs.replaceShards(replacements(blob, EIGHT_FOUR, 0), 2, DAY))
+        assertThat(CATALOGUE.blobs.replaceShards(replacements(blob, EIGHT_FOUR, 0), 2, false))
                 .as("after a deletion")
                 .isFalse();
     }
@@ -256,7 +229,7 @@ class RebalancingIT {
     }
 
     private static void assertRefused(BlobLayout replacements, String reason) {
-        assertThatThrownBy(() -> CATALOGUE.blobs.replaceShards(replacements, 0, DAY))
+        assertThatThrownBy(() -> CATALOGUE.blobs.replaceShards(replacements, 0, false))
                 .isInstanceOfSatisfying(
                         ServiceFailure.class,
                         failure -> assertThat(failure.reason()).isEqualTo(reason));

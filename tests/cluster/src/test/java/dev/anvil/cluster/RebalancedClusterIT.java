@@ -49,7 +49,6 @@ class RebalancedClusterIT {
     /** Replaced shards are deleted at once, so that a reader or a blob that still needed them would fail. */
     private static final Map<String, String> SETTINGS = Map.of(
             "ANVIL_REBALANCE_SETTLE", "1s",
-            "ANVIL_KEEP_MOVED_SHARDS", "0s",
             "ANVIL_RECLAIM_DELAY", "1s",
             "ANVIL_STORAGE_SEGMENT_SIZE", "4MB",
             "ANVIL_STORAGE_RESERVE", "8MB");

@@ -1399,13 +1399,17 @@ class ConsoleIT {
 
     @Test
     void administratorResumesTheRebalancing() throws SQLException {
-        execute("update rebalancing set old_shards_kept_until = now() + interval '2 days'");
+        execute("""
+                with added as (
+                    insert into backup (name, place, newest_blob) values ('kept', '/backups', null_version())
+                    returning number)
+                insert into kept_blob select gen_random_uuid(), gen_random_uuid(), number from added""");
         try (GatewayConnection server = store.api()) {
             var _ = server.administration().pauseRebalancing(true);
             signIn();
             page.navigate("/admin/cluster");
             assertThat(page.getByText("Rebalancing is paused")).isVisible();
-            assertThat(page.locator("#rebalancing")).containsText("The used space includes the old copies");
+            assertThat(page.locator("#rebalancing")).containsText("The used space includes moved and deleted");
             assertAccessible();
             click("Resume");
             assertThat(page.getByText("Rebalancing was resumed")).isVisible();

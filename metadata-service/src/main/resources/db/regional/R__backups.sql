@@ -1,0 +1,137 @@
+-- Rule KEPT: a dead blob that a backup refers to waits in kept_blob, and has no reclaim task. Whatever deletes its
+-- shards earlier says so in the row of the backup. The order of ids and numbers decides, and never a clock.
+
+-- The newest backup up to p_last that may refer to a blob which was live when p_last began; null if there is none.
+create or replace function newest_backup_with(p_blob uuid, p_last bigint default 9223372036854775807) returns bigint
+language plpgsql stable as $$
+begin
+    return (select number from backup where number <= p_last and p_blob <= newest_blob order by number desc limit 1);
+end $$;
+
+-- Creates reclaim tasks for blobs that the caller has just made dead, or keeps them. A backup that this function does
+-- not see yet waits for the caller's lock on the table blob, and therefore finds these blobs dead.
+create or replace function reclaim_or_keep(p_blobs uuid[], p_reclaim_delay interval, p_known_as uuid default null)
+returns void language plpgsql as $$
+declare
+    has_backups boolean := (select max(number) from backup) is not null;
+begin
+    with dead as (
+        select id, case when has_backups then newest_backup_with(coalesce(p_known_as, id)) end as backup
+        from unnest(p_blobs) as id
+    ), kept as (
+        insert into kept_blob (blob_id, known_as, backup)
+        select id, coalesce(p_known_as, id), backup from dead where backup is not null
+    )
+    insert into outbox (type, subject, due)
+    select task_type('RECLAIM_BLOB'), id::text, clock_timestamp() + p_reclaim_delay from dead where backup is null;
+end $$;
+
+create or replace function object_hash(p_bucket uuid, p_key text) returns uuid language sql stable
+as $$ select encode(substr(sha256(uuid_send(p_bucket) || convert_to(p_key, 'UTF8')), 1, 16), 'hex')::uuid $$;
+
+-- Reclaims kept blobs although backups refer to them, and marks these backups as incomplete.
+create or replace function give_up_blobs(p_blobs uuid[], p_loss text) returns void
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off as $$
+begin
+    with gone as (
+        delete from kept_blob where blob_id = any (p_blobs) returning *
+    ), marked as (
+        update backup b set losses = losses || p_loss
+        where p_loss <> all (losses)
+            and exists (select from gone where b.number <= gone.backup and gone.known_as <= b.newest_blob)
+    )
+    insert into outbox (type, subject, due)
+    select task_type('RECLAIM_BLOB'), blob_id::text, clock_timestamp() from gone;
+end $$;
+
+-- Gives up at most p_limit blobs of a purged key, and returns whether more may remain.
+create or replace function give_up_object(p_buckets uuid[], p_key text, p_limit integer) returns boolean
+language plpgsql as $$
+declare
+    hashes uuid[] := array(select object_hash(id, p_key) from unnest(p_buckets) as id);
+    blobs uuid[] := array(select blob_id from kept_blob where object_hash = any (hashes) limit p_limit);
+begin
+    perform give_up_blobs(blobs, 'PURGE');
+    return cardinality(blobs) = p_limit;
+end $$;
+
+-- Gives up at most p_limit blobs to free p_bytes, first those that only old backups refer to. Returns their size, of
+-- which moved shards count with their share; zero means that no blob is kept.
+create or replace function give_up_space(p_bytes bigint, p_limit integer) returns bigint
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off as $$
+declare
+    blobs uuid[];
+    freed bigint;
+begin
+    select array_agg(blob_id), coalesce(sum(bytes), 0) into blobs, freed
+    from (
+        select blob_id, bytes, sum(bytes) over (order by backup, blob_id) - bytes as before
+        from (select blob_id, backup from kept_blob order by backup limit p_limit) as oldest,
+            greatest(1, (
+                select b.length * cardinality(drives_in(b.placement)) / (b.data + b.parity)
+                from blob b where b.blob_id = oldest.blob_id)) as bytes
+    ) as sized
+    where before < p_bytes;
+    perform give_up_blobs(blobs, 'SPACE');
+    return freed;
+end $$;
+
+-- The drives of the slots that have a shard.
+create or replace function drives_in(p_placement bytea) returns uuid[] language sql immutable parallel safe
+as $$
+    select array_remove(
+        array(select encode(substr(p_placement, at + 1, 16), 'hex')::uuid
+            from generate_series(0, length(p_placement) - 32, 32) as at),
+        '00000000-0000-0000-0000-000000000000')
+$$;
+
+-- Passes up to p_limit blobs of deleted backups on to an older backup, or reclaims them. Returns their number.
+create or replace function release_kept_blobs(p_limit integer) returns integer
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off as $$
+declare
+    deleted bigint := 0;
+    released integer;
+begin
+    loop
+        deleted := (select min(backup) from kept_blob where backup > deleted);
+        exit when not exists (select from backup where number = deleted);
+    end loop;
+    with page as (
+        select blob_id, newest_backup_with(known_as, deleted) as older
+        from kept_blob where backup = deleted limit p_limit for update skip locked
+    ), passed_on as (
+        update kept_blob k set backup = older from page where k.blob_id = page.blob_id and older is not null
+    ), gone as (
+        delete from kept_blob where blob_id = any (array(select blob_id from page where older is null)) returning blob_id
+    ), tasks as (
+        insert into outbox (type, subject, due)
+        select task_type('RECLAIM_BLOB'), blob_id::text, clock_timestamp() from gone
+    )
+    select count(*) into released from page;
+    return released;
+end $$;
+
+-- A repair has replaced the shard in this slot, so it is lost, or the sweep will delete it. The backups do not know the
+-- new one. Only the first repair for a drive writes a row.
+create or replace function note_repaired_shard(p_blob uuid, p_slot bytea) returns void
+language plpgsql as $$
+declare
+    drive uuid := encode(substr(p_slot, 1, 16), 'hex')::uuid;
+begin
+    if drive <> '00000000-0000-0000-0000-000000000000' then
+        -- The condition on the number lets callers that forbid sequential scans use the index.
+        update backup set repaired_drives = repaired_drives || drive
+        where number > 0 and p_blob <= newest_blob and drive <> all (repaired_drives);
+    end if;
+end $$;
+
+-- Records which drives of each backup are not among those that the cluster has now.
+create or replace function note_drives_of_backups(p_present uuid[]) returns void
+language plpgsql as $$
+begin
+    update backup b set missing_drives = counted.missing
+    from (
+        select number, array(select unnest(drives) except select unnest(p_present) order by 1) as missing from backup
+    ) as counted
+    where b.number = counted.number and b.missing_drives <> counted.missing;
+end $$;
