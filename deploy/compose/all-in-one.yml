@@ -18,6 +18,11 @@ services:
       ANVIL_ADMIN_CLIENT_SECRET: ${ANVIL_ADMIN_CLIENT_SECRET:-}
       # Created if they do not exist, for example photos,website:public-read.
       ANVIL_BUCKETS: ${ANVIL_BUCKETS:-}
+      # A bucket of another store for daily backups of the catalogue: https://HOST/BUCKET/PREFIX.
+      ANVIL_BACKUP_TO: ${ANVIL_BACKUP_TO:-}
+      ANVIL_BACKUP_ACCESS_KEY: ${ANVIL_BACKUP_ACCESS_KEY:-}
+      ANVIL_BACKUP_SECRET_KEY: ${ANVIL_BACKUP_SECRET_KEY:-}
+      ANVIL_BACKUP_REGION: ${ANVIL_BACKUP_REGION:-}
       # logstash, ecs or gelf: the log is written as JSON, for log collectors.
       ANVIL_LOG_FORMAT: ${ANVIL_LOG_FORMAT:-}
     ports:

@@ -36,8 +36,20 @@ tls:
   trustedAuthorities: ""
 
 # Environment variables for all services, for settings without a value in this file, for example [{name:
-# ANVIL_RECLAIM_DELAY, value: 24h}]. See docs/operations/settings.md.
+# ANVIL_HISTORY_RETENTION, value: 72h}]. See docs/operations/settings.md.
 extraEnv: []
+
+# Backups of the catalogue by a CronJob (docs/operations/backup.md).
+backup:
+  # A bucket of another store: https://HOST/BUCKET/PREFIX. Empty: no backups.
+  to: ""
+  # A Secret with ANVIL_BACKUP_ACCESS_KEY and ANVIL_BACKUP_SECRET_KEY, and ANVIL_BACKUP_REGION if the store needs it.
+  existingSecret: ""
+  schedule: "17 2 * * *"
+  keep: 7
+  resources:
+    requests: { cpu: 250m, memory: 512Mi }
+    limits: { memory: 1Gi }
 
 postgresql:
   # bundled: one PostgreSQL pod for evaluation. cloudnativepg: two clusters of the CloudNativePG operator. external:

@@ -206,7 +206,7 @@ tolerations: {{- toYaml . | nindent 2 }}
 {{- mul 2 (add $pods 2) (add (int $v.poolSize) 2) -}}
 {{- end -}}
 
-{{/* The settings of the databases, for metadata only. */}}
+{{/* The settings of the databases, for metadata and backups only. */}}
 {{- define "anvil.databaseEnv" -}}
 {{- $full := include "anvil.fullname" . -}}
 {{- $pg := .Values.postgresql -}}

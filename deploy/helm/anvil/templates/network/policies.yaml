@@ -8,7 +8,7 @@
     "storage" (list (dict "ports" (list 50071) "from" (append $gateways "gc-worker")))
     "gc-worker" (list) }}
 {{- if eq .Values.postgresql.mode "bundled" }}
-{{- $_ := set $callers "postgres" (list (dict "ports" (list 5432) "from" (list "metadata"))) }}
+{{- $_ := set $callers "postgres" (list (dict "ports" (list 5432) "from" (ternary (list "metadata") (list "metadata" "backup") (empty .Values.backup.to)))) }}
 {{- end }}
 {{- if eq .Values.sharedCache.mode "bundled" }}
 {{- $_ := set $callers "redis" (list (dict "ports" (list 6379) "from" $gateways)) }}

@@ -30,6 +30,7 @@ import picocli.CommandLine.HelpCommand;
         footer = {
             "  up         Start all services on this machine (anvil up --help).",
             "  join       Join the cluster of another machine (`anvil admin nodes invite` there).",
+            "  backup     Create, list and restore backups of the catalogue (anvil backup --help).",
             "  test       Build everything and run all tests.",
             "",
             "First steps:",

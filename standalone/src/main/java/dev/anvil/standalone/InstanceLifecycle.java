@@ -9,6 +9,7 @@ import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.log.StartupWaitLog;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.watchdog.GarbageCollectionWatchdog;
+import dev.anvil.standalone.backup.BackupSchedule;
 import dev.anvil.standalone.database.InstanceDatabases;
 import dev.anvil.standalone.meter.ConsoleMetrics;
 import dev.anvil.standalone.output.InstanceLogFile;
@@ -159,6 +160,7 @@ final class InstanceLifecycle {
         if (!DetachedProcessLauncher.isDetached()) {
             log.showOnTerminal();
         }
+        components.add("backups", BackupSchedule.start(settings));
         new CountDownLatch(1).await();
     }
 

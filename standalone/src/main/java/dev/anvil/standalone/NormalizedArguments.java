@@ -30,6 +30,9 @@ record NormalizedArguments(List<String> all) {
         } else if (command.matches("admin databases?( -h| --help)?|help admin databases?")) {
             // The group has only this command.
             words = List.of(MoveDatabaseCommand.NAME, "--help");
+        } else if (command.matches("backup|help backup( .*)?")) {
+            words.remove("help");
+            words.add("--help");
         }
         if (words.isEmpty() || words.getFirst().startsWith("-") && !GLOBAL_OPTIONS.contains(words.getFirst())) {
             words.addFirst("up");

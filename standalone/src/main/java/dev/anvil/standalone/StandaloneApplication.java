@@ -5,6 +5,7 @@ import dev.anvil.cli.UsageErrorHandler;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.standalone.backup.BackupCommands;
 import dev.anvil.standalone.process.ConsoleProcessCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Command;
             JoinCommand.class,
             InviteCommand.class,
             MoveDatabaseCommand.class,
+            BackupCommands.class,
             MinioServerCommand.class,
             BootstrapCommand.class,
             ConsoleProcessCommand.class
@@ -43,7 +45,7 @@ public final class StandaloneApplication {
         CommandLine commands = new CommandLine(new StandaloneApplication());
         commands.setExecutionExceptionHandler((failure, failed, _) -> {
             CommandOutputMixin.printFailure(
-                    failed, "anvil " + failed.getCommandName(), ErrorMessageFormatter.of(failure));
+                    failed, failed.getCommandSpec().qualifiedName(), ErrorMessageFormatter.of(failure));
             return failure instanceof InvalidSettingException
                     ? CommandLine.ExitCode.USAGE
                     : CommandLine.ExitCode.SOFTWARE;

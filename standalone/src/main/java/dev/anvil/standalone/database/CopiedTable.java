@@ -3,6 +3,7 @@ package dev.anvil.standalone.database;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * A table or a partition of the catalogue.
@@ -24,5 +25,9 @@ record CopiedTable(String name, String columns) {
             tables.add(new CopiedTable(row.substring(0, space), row.substring(space + 1)));
         }
         return tables;
+    }
+
+    static String namesOf(List<CopiedTable> tables) {
+        return tables.stream().map(CopiedTable::name).collect(Collectors.joining(", "));
     }
 }

@@ -5,7 +5,6 @@ import dev.anvil.metadata.database.Schema;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Copies a database that is in use. Each step takes the target from one snapshot of the source to a later one.
@@ -128,13 +127,9 @@ final class DatabaseCopy implements AutoCloseable {
                 tables.equals(CopiedTable.allOf(target)),
                 "the included PostgreSQL has tables or columns that Anvil did not create: drop them");
         // An update is applied as a deletion and an insertion, which must not delete the rows that refer to it.
-        String foreignKeys = " from pg_constraint where contype = 'f' and connamespace = 'public'::regnamespace";
-        foreignKeyStatements = target.column("select format('alter table %s add constraint %I %s',"
-                + " conrelid::regclass, conname, pg_get_constraintdef(oid))" + foreignKeys);
-        executeAtTarget(target.column(
-                "select format('alter table %s drop constraint %I', conrelid::regclass, conname)" + foreignKeys));
+        foreignKeyStatements = target.dropForeignKeys();
         // Migrations insert some rows.
-        target.execute("truncate " + tableNames());
+        target.execute("truncate " + CopiedTable.namesOf(tables));
     }
 
     /** Copies a snapshot and starts to record the later changes. Returns the number of rows. */
@@ -154,7 +149,7 @@ final class DatabaseCopy implements AutoCloseable {
             String name = table.name();
             target.execute("create index on " + name + " (anvil_move.row_hash(" + name.replace("public.", "") + ".*))");
         }
-        target.execute("vacuum analyze " + tableNames());
+        target.execute("vacuum analyze " + CopiedTable.namesOf(tables));
         // The statistics of a small table are soon out of date.
         target.execute("set enable_seqscan = off");
         return rows;
@@ -200,28 +195,16 @@ final class DatabaseCopy implements AutoCloseable {
         source.setTimeout(timeout);
         target.setTimeout(timeout);
         source.execute("begin");
-        source.execute("lock table " + tableNames() + " in exclusive mode");
+        source.execute("lock table " + CopiedTable.namesOf(tables) + " in exclusive mode");
         catchUp();
-        executeAtTarget(source.column("""
-                select format('select setval(%L, %s)', format('public.%I', sequencename), last_value)
-                from pg_sequences where schemaname = 'public' and last_value is not null"""));
-        executeAtTarget(foreignKeyStatements);
+        target.executeAll(source.sequenceStatements());
+        target.executeAll(foreignKeyStatements);
         target.execute("drop function anvil_move.row_hash cascade");
     }
 
     /** From now on, no move overwrites the target. */
     void markComplete() throws SQLException {
         target.execute("drop schema anvil_move");
-    }
-
-    private void executeAtTarget(List<String> statements) throws SQLException {
-        if (!statements.isEmpty()) {
-            target.execute(String.join(";", statements));
-        }
-    }
-
-    private String tableNames() {
-        return tables.stream().map(CopiedTable::name).collect(Collectors.joining(", "));
     }
 
     @Override

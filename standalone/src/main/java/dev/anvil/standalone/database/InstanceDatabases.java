@@ -87,7 +87,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
                 databases.move.markEnded();
             }
         } else {
-            requireNoOtherDatabases(settings);
+            requireNoOtherDatabases(folder, settings.remembered());
             databases.startIncluded(password, progress);
         }
         return databases;
@@ -115,13 +115,12 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
     }
 
     /** A second, empty catalogue would contain none of the objects. */
-    private static void requireNoOtherDatabases(UpSettings settings) {
-        DataFolder folder = settings.folder();
-        if (settings.remembered().values().containsKey(EXTERNAL)) {
+    public static void requireNoOtherDatabases(DataFolder folder, PersistedStartOptions remembered) {
+        if (remembered.values().containsKey(EXTERNAL)) {
             throw new ClientFailure(folder.databases() + " is missing, but the databases of this node are on another"
                     + " server: restore the file, or set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
         }
-        if (settings.remembered().values().containsKey(JOINED)) {
+        if (remembered.values().containsKey(JOINED)) {
             throw new ClientFailure("this node has joined a cluster, so the role metadata needs the databases of that"
                     + " cluster: copy databases.env of another node to " + folder
                     + ", or give --roles without metadata");

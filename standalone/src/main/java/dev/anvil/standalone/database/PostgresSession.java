@@ -3,6 +3,7 @@ package dev.anvil.standalone.database;
 import dev.anvil.metadata.database.DatabaseSessionNames;
 import dev.anvil.runtime.setting.PostgresUrl;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -16,10 +17,13 @@ import org.postgresql.PGConnection;
 import org.postgresql.PGProperty;
 import org.postgresql.copy.CopyIn;
 import org.postgresql.copy.CopyOut;
+import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
-/** A connection that is never reopened, because a move depends on its locks, snapshots and temporary tables. */
-final class PostgresSession implements AutoCloseable {
+/** A connection that is never reopened, because moves and backups depend on its locks, snapshots and temporary tables. */
+public final class PostgresSession implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_SECONDS = 10;
 
     /** A row must have the same text on both servers, whatever their defaults are. */
@@ -34,7 +38,7 @@ final class PostgresSession implements AutoCloseable {
         this.connection = connection;
     }
 
-    static PostgresSession open(String url) throws SQLException {
+    public static PostgresSession open(String url) throws SQLException {
         PostgresSession session = new PostgresSession(dataSource(url).getConnection());
         try {
             session.execute(SETTINGS);
@@ -45,7 +49,7 @@ final class PostgresSession implements AutoCloseable {
         }
     }
 
-    static DataSource dataSource(String url) {
+    public static DataSource dataSource(String url) {
         PostgresUrl address =
                 PostgresUrl.parse("URL", url).withOption(PGProperty.APPLICATION_NAME.getName(), "anvil-command");
         Properties properties = new Properties();
@@ -57,14 +61,34 @@ final class PostgresSession implements AutoCloseable {
         return source;
     }
 
-    void execute(String sql) throws SQLException {
+    public void execute(String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
     }
 
+    void executeAll(List<String> statements) throws SQLException {
+        if (!statements.isEmpty()) {
+            execute(String.join(";", statements));
+        }
+    }
+
+    public void update(String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            new ArgumentPreparedStatementSetter(parameters).setValues(statement);
+            statement.executeUpdate();
+        }
+    }
+
+    public <T> List<T> rows(String query, RowMapper<T> mapper, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(query)) {
+            new ArgumentPreparedStatementSetter(parameters).setValues(statement);
+            return new RowMapperResultSetExtractor<>(mapper).extractData(statement.executeQuery());
+        }
+    }
+
     /** Returns the first column of each row. */
-    List<String> column(String query) throws SQLException {
+    public List<String> column(String query) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(query)) {
             List<String> values = new ArrayList<>();
@@ -75,15 +99,15 @@ final class PostgresSession implements AutoCloseable {
         }
     }
 
-    String text(String query) throws SQLException {
+    public String text(String query) throws SQLException {
         return column(query).getFirst();
     }
 
-    long number(String query) throws SQLException {
+    public long number(String query) throws SQLException {
         return Long.parseLong(text(query));
     }
 
-    boolean isTrue(String condition) throws SQLException {
+    public boolean isTrue(String condition) throws SQLException {
         return text("select " + condition).equals("t");
     }
 
@@ -95,12 +119,37 @@ final class PostgresSession implements AutoCloseable {
 
     /** Streams the result of the query into a table of the other session, and returns the number of rows. */
     long copy(String query, PostgresSession target, String table) throws SQLException {
-        CopyIn in = target.connection.unwrap(PGConnection.class).getCopyAPI().copyIn("copy " + table + " from stdin");
-        CopyOut out = connection.unwrap(PGConnection.class).getCopyAPI().copyOut("copy (" + query + ") to stdout");
+        CopyIn in = target.copyIn(table);
+        CopyOut out = copyOut(query);
         for (byte[] row = out.readFromCopy(); row != null; row = out.readFromCopy()) {
             in.writeToCopy(row, 0, row.length);
         }
         return in.endCopy();
+    }
+
+    CopyIn copyIn(String table) throws SQLException {
+        return connection.unwrap(PGConnection.class).getCopyAPI().copyIn("copy " + table + " from stdin");
+    }
+
+    CopyOut copyOut(String query) throws SQLException {
+        return connection.unwrap(PGConnection.class).getCopyAPI().copyOut("copy (" + query + ") to stdout");
+    }
+
+    /** Returns the statements that add them again. */
+    List<String> dropForeignKeys() throws SQLException {
+        String foreignKeys = " from pg_constraint where contype = 'f' and connamespace = 'public'::regnamespace";
+        List<String> additions = column("select format('alter table %s add constraint %I %s',"
+                + " conrelid::regclass, conname, pg_get_constraintdef(oid))" + foreignKeys);
+        executeAll(column(
+                "select format('alter table %s drop constraint %I', conrelid::regclass, conname)" + foreignKeys));
+        return additions;
+    }
+
+    /** Returns the statements that give the sequences of a copy their present values. */
+    List<String> sequenceStatements() throws SQLException {
+        return column("""
+                select format('select setval(%L, %s)', format('public.%I', sequencename), last_value)
+                from pg_sequences where schemaname = 'public' and last_value is not null""");
     }
 
     /** From now on, the session ends if the server does not answer within this time. */

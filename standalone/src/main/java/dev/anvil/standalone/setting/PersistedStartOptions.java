@@ -59,6 +59,12 @@ public record PersistedStartOptions(Map<String, String> values) {
         put(merged, CONSOLE, options.console);
         put(merged, REGION, options.region);
         put(merged, ROLES, options.roles);
+        if (options.backupTo != null) {
+            // As an absolute path, because a later start may have another working directory.
+            merged.put(
+                    BackupSettings.PLACE,
+                    BackupSettings.read(options.backupTo, Map.of()).place().orElse(UpSettings.OFF));
+        }
         return new PersistedStartOptions(merged);
     }
 

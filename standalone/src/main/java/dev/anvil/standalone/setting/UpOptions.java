@@ -94,6 +94,13 @@ public final class UpOptions {
     @Nullable
     String buckets;
 
+    @Option(
+            names = "--backup-to",
+            paramLabel = "PLACE",
+            description = "A folder or the URL of a bucket for daily backups of the catalogue, or off. ANVIL_BACKUP_TO")
+    @Nullable
+    String backupTo;
+
     public UpOptions() {}
 
     public UpOptions(Path data, @Nullable String s3, @Nullable String console) {

@@ -39,6 +39,7 @@ public record UpSettings(
         Optional<DatabaseUrls> databases,
         EnvironmentSecrets secrets,
         List<InitialBucket> buckets,
+        BackupSettings backups,
         LogFormat logFormat,
         LogLevel logLevel) {
     /** The value of the console's address that disables the console. */
@@ -93,6 +94,7 @@ public record UpSettings(
                 EnvironmentSecrets.of(environment),
                 InitialBucket.parseList(
                         SettingValueWithOrigin.of("--buckets", options.buckets, environment, BUCKETS_VARIABLE)),
+                BackupSettings.read(options.backupTo, environment),
                 LogFormat.of(SettingValueWithOrigin.of(environment, "ANVIL_LOG_FORMAT")),
                 LogLevel.read(name -> environment.getOrDefault(name, "")));
         settings.requireReachableAddresses();
@@ -147,6 +149,7 @@ public record UpSettings(
                 databases,
                 secrets,
                 buckets,
+                backups,
                 logFormat,
                 logLevel);
     }

@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.io.IOException;
@@ -181,6 +182,34 @@ class ChartTest {
                         .getFrom())
                 .map(source -> source.getPodSelector().getMatchLabels().get(COMPONENT))
                 .containsExactly(callers.split(" "));
+    }
+
+    @Test
+    void backupJobReachesTheDatabases() {
+        String place = "backup.to=https://s3.example.com/backups";
+        List<HasMetadata> objects = Chart.objects(
+                Chart.renderWith(place, "backup.existingSecret=keys", "tls.trustedAuthorities=authorities"));
+        CronJob job = named(objects, CronJob.class, "anvil-backup");
+        assertThat(StrictObject.unknownFields(job)).isEmpty();
+        Container container = job.getSpec()
+                .getJobTemplate()
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .getFirst();
+        assertThat(container.getArgs()).containsExactly("backup", "create", "--keep", "7");
+        assertThat(container.getEnv())
+                .map(EnvVar::getName)
+                .contains("GLOBAL_DATABASE_URL", "REGIONAL_DATABASE_URL", "ANVIL_SECRET_ENCRYPTION_KEY");
+        assertThat(named(objects, NetworkPolicy.class, "anvil-postgres")
+                        .getSpec()
+                        .getIngress()
+                        .getFirst()
+                        .getFrom())
+                .map(source -> source.getPodSelector().getMatchLabels().get(COMPONENT))
+                .containsExactly("metadata", "backup");
+        assertThatThrownBy(() -> Chart.renderWith(place)).hasMessageContaining("backup.existingSecret");
     }
 
     @Test

@@ -1,0 +1,70 @@
+{{- if .Values.backup.to }}
+{{- $c := dict "root" . "component" "backup" }}
+{{- $v := .Values.backup }}
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: {{ include "anvil.name" $c }}
+  labels: {{- include "anvil.labels" $c | nindent 4 }}
+spec:
+  schedule: {{ $v.schedule | quote }}
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      backoffLimit: 1
+      template:
+        metadata:
+          labels: {{- include "anvil.selector" $c | nindent 12 }}
+        spec:
+          restartPolicy: Never
+          automountServiceAccountToken: false
+          # The first process of the pod then removes the ended processes of the temporary PostgreSQL.
+          shareProcessNamespace: true
+          securityContext: {{- include "anvil.podSecurity" . | nindent 12 }}
+          {{- with .Values.image.pullSecrets }}
+          imagePullSecrets: {{- toYaml . | nindent 12 }}
+          {{- end }}
+          {{- include "anvil.scheduling" .Values.metadata | nindent 10 }}
+          containers:
+            - name: backup
+              image: {{ .Values.image.registry }}/{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+              imagePullPolicy: {{ .Values.image.pullPolicy }}
+              securityContext: {{- include "anvil.containerSecurity" . | nindent 16 }}
+              args: [backup, create, --keep, {{ $v.keep | quote }}]
+              envFrom:
+                - secretRef:
+                    name: {{ required "backup.existingSecret: give a Secret with ANVIL_BACKUP_ACCESS_KEY and ANVIL_BACKUP_SECRET_KEY" $v.existingSecret }}
+              env:
+                - name: ANVIL_BACKUP_TO
+                  value: {{ $v.to | quote }}
+                {{- include "anvil.databaseEnv" . | trim | nindent 16 }}
+                - name: ANVIL_SECRET_ENCRYPTION_KEY
+                  valueFrom:
+                    secretKeyRef:
+                      name: {{ include "anvil.secretName" . }}
+                      key: encryption-key
+                {{- if .Values.tls.trustedAuthorities }}
+                - name: ANVIL_BACKUP_CA
+                  value: /etc/anvil/trusted-authorities/ca.crt
+                {{- end }}
+                {{- with .Values.extraEnv }}
+                {{- toYaml . | nindent 16 }}
+                {{- end }}
+              resources: {{- toYaml $v.resources | nindent 16 }}
+              volumeMounts:
+                - { name: tmp, mountPath: /tmp }
+                - { name: data, mountPath: /data }
+                {{- if .Values.tls.trustedAuthorities }}
+                - { name: trusted-authorities, mountPath: /etc/anvil/trusted-authorities, readOnly: true }
+                {{- end }}
+          volumes:
+            - name: tmp
+              emptyDir: { sizeLimit: 256Mi }
+            # Each backup is tested by a restore into this volume.
+            - name: data
+              emptyDir: {}
+            {{- with .Values.tls.trustedAuthorities }}
+            - name: trusted-authorities
+              configMap: { name: {{ . }} }
+            {{- end }}
+{{- end }}

@@ -1,0 +1,293 @@
+package dev.anvil.standalone.backup;
+
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.DataFolderOwner;
+import dev.anvil.cli.instance.InstanceLock;
+import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.Table;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.model.FailureMessage;
+import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.standalone.setting.BackupSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import org.flywaydb.core.api.FlywayException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import software.amazon.awssdk.core.exception.SdkException;
+
+/** These commands use the files and the databases directly. The API has no call that reads or changes a backup. */
+@Command(
+        name = "backup",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description =
+                "Back up and restore the catalogue: the list of objects, their history, users, keys and settings.",
+        footer = {
+            "",
+            "A PLACE is a folder, or a bucket of another store: https://HOST/BUCKET/PREFIX, with"
+                    + " ANVIL_BACKUP_ACCESS_KEY and ANVIL_BACKUP_SECRET_KEY. The content of objects stays on the drives.",
+            "",
+            "Examples:",
+            "  anvil up --backup-to /mnt/backups     creates one every day",
+            "  anvil backup create --to /mnt/backups",
+            "  anvil backup list"
+        },
+        subcommands = {
+            BackupCommands.Create.class,
+            BackupCommands.ListAll.class,
+            BackupCommands.Restore.class,
+            BackupCommands.Delete.class
+        })
+public final class BackupCommands {
+    private static final String PLACE_HELP = "A folder or the URL of a bucket (default: that of the schedule).";
+
+    /** What all subcommands share. */
+    @Command(mixinStandardHelpOptions = true, sortOptions = false)
+    abstract static class Subcommand implements Callable<Integer> {
+        @Mixin
+        final CommandOutputMixin output = new CommandOutputMixin();
+
+        @Option(
+                names = "--data",
+                paramLabel = "DIR",
+                defaultValue = DataFolder.DEFAULT,
+                description = "The data folder of the instance (default: ${DEFAULT-VALUE}).")
+        private Path data = DataFolder.defaultPath(System.getenv());
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            DataFolder folder = new DataFolder(data);
+            DataFolderOwner.require(folder);
+            // Flyway would report each of its steps.
+            ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME))
+                    .setLevel(ch.qos.logback.classic.Level.OFF);
+            BackupEnvironment environment = BackupEnvironment.read(folder, System.getenv());
+            try {
+                return run(InstanceLock.holder(folder).isPresent() ? environment.ofRunningInstance() : environment);
+            } catch (SQLException | FlywayException | SdkException e) {
+                throw new ClientFailure(FailureMessage.of(e), e);
+            }
+        }
+
+        /** Returns the exit code. */
+        abstract int run(BackupEnvironment environment) throws IOException, SQLException, InterruptedException;
+
+        static Optional<String> place(BackupEnvironment environment, String option, @Nullable String value) {
+            return value == null
+                    ? BackupSettings.read(null, environment.variables()).place()
+                    : Optional.of(BackupSettings.parsePlace(option, value));
+        }
+
+        static String requiredPlace(BackupEnvironment environment, String option, @Nullable String value) {
+            return place(environment, option, value)
+                    .orElseThrow(() -> new InvalidSettingException(
+                            option, "(not set)", "give a folder, or the URL of a bucket: https://HOST/BUCKET/PREFIX"));
+        }
+
+        static void requireFile(BackupPlace place, BackupName name) throws IOException {
+            if (!place.list().containsKey(name)) {
+                throw new ClientFailure(place.address() + " has no backup " + name);
+            }
+        }
+    }
+
+    @Command(name = "create", description = "Create a backup while clients are served, and test it by a restore.")
+    static final class Create extends Subcommand {
+        @Option(names = "--to", paramLabel = "PLACE", description = PLACE_HELP)
+        private @Nullable String to;
+
+        @Option(
+                names = "--keep",
+                paramLabel = "N",
+                description = "Then delete all but the newest N backups in this place (default: delete none).")
+        private int keep = Integer.MAX_VALUE;
+
+        @Override
+        int run(BackupEnvironment environment) throws IOException, SQLException, InterruptedException {
+            InvalidSettingException.throwIf(keep < 1, "--keep", keep, "give at least 1");
+            String address = requiredPlace(environment, "--to", to);
+            BackupRows.Row created = environment.withDatabases(databases -> {
+                try (BackupRows rows = BackupRows.open(databases)) {
+                    rows.lock();
+                    return BackupCreator.create(environment, databases, rows, address, keep, output::line);
+                }
+            });
+            output.show(
+                    Map.of("name", created.name().value(), "place", address, "tested", created.tested()),
+                    () -> "The backup " + created.name() + " was created. " + testResult(created.tested())
+                            + "\nA restore needs the drives and " + BackupEncryption.KEY
+                            + ". Keep that key elsewhere.");
+            return 0;
+        }
+    }
+
+    private static String testResult(boolean restored) {
+        return restored
+                ? "It was tested by a restore."
+                : "Its file is intact, but the data folder has too little free space to test it by a restore.";
+    }
+
+    @Command(name = "list", aliases = "ls", description = "List the backups, and whether the drives have their shards.")
+    static final class ListAll extends Subcommand {
+        @Option(names = "--from", paramLabel = "PLACE", description = "A folder or a bucket (default: all known ones).")
+        private @Nullable String from;
+
+        @Override
+        int run(BackupEnvironment environment) throws InterruptedException {
+            Set<String> addresses = new TreeSet<>();
+            place(environment, "--from", from).ifPresent(addresses::add);
+            Optional<BackupInfo.Recorded> recorded = readCatalogue(environment);
+            if (recorded.isEmpty()) {
+                addresses.add(requiredPlace(environment, "--from", from));
+            } else if (from == null) {
+                recorded.get().rows().forEach(row -> addresses.add(row.place()));
+            }
+            List<BackupInfo> backups = new ArrayList<>();
+            int exitCode = 0;
+            for (String address : addresses) {
+                Map<BackupName, Long> files = Map.of();
+                try (BackupPlace place = environment.place(address)) {
+                    files = place.list();
+                } catch (IOException | SdkException | ClientFailure | InvalidSettingException e) {
+                    output.failure("cannot list " + address + ": " + FailureMessage.of(e));
+                    exitCode = 1;
+                }
+                backups.addAll(BackupInfo.of(address, files, recorded));
+            }
+            output.show(backups, () -> backups.isEmpty() ? "No backups were found." : table(backups));
+            return exitCode;
+        }
+
+        /** The list is needed most when the catalogue is lost. */
+        private Optional<BackupInfo.Recorded> readCatalogue(BackupEnvironment environment) throws InterruptedException {
+            try {
+                return environment.withDatabases(databases -> {
+                    try (BackupRows rows = BackupRows.open(databases)) {
+                        return Optional.of(new BackupInfo.Recorded(rows.catalogue(), rows.newestFirst()));
+                    }
+                });
+            } catch (IOException | SQLException | ClientFailure | InvalidSettingException e) {
+                output.remark("The states are unknown, because the catalogue cannot be read: " + FailureMessage.of(e));
+                return Optional.empty();
+            }
+        }
+
+        private static String table(List<BackupInfo> backups) {
+            Table table = new Table("NAME", "PLACE", "SIZE", "STATE", "REMARKS");
+            backups.forEach(backup -> table.row(
+                    backup.name(),
+                    backup.place(),
+                    backup.bytes()
+                            .map(bytes -> new HumanReadableBytes(bytes).toString())
+                            .orElse(""),
+                    backup.state().name().toLowerCase(Locale.ROOT),
+                    String.join("; ", backup.remarks())));
+            return table.render();
+        }
+    }
+
+    @Command(name = "restore", description = "Replace the catalogue of a stopped instance by a backup.")
+    static final class Restore extends Subcommand {
+        @Parameters(paramLabel = "NAME", description = "The backup, as `anvil backup list` shows it.")
+        private String name = "";
+
+        @Option(names = "--from", paramLabel = "PLACE", description = PLACE_HELP)
+        private @Nullable String from;
+
+        @Option(names = "--dry-run", description = "Only restore it into a temporary server. The instance may run.")
+        private boolean dryRun;
+
+        @Option(names = "--yes", description = "Confirm that all changes since the backup are undone.")
+        private boolean confirmed;
+
+        @Override
+        int run(BackupEnvironment environment) throws IOException, SQLException, InterruptedException {
+            try (BackupPlace place = environment.place(requiredPlace(environment, "--from", from))) {
+                BackupFile file = new BackupFile(place, new BackupName(name), environment.encryption());
+                requireFile(place, file.name());
+                if (dryRun) {
+                    boolean tested = file.test(environment.folder());
+                    output.show(
+                            Map.of("name", name, "tested", tested),
+                            () -> "The backup " + name + " was read. " + testResult(tested) + " Nothing was changed.");
+                    return tested ? 0 : 1;
+                }
+                restore(environment, file);
+                return 0;
+            }
+        }
+
+        private void restore(BackupEnvironment environment, BackupFile file)
+                throws IOException, SQLException, InterruptedException {
+            if (!confirmed) {
+                throw new ClientFailure("""
+                        a restore undoes every change since the backup, in all buckets, and replaces the copies of the \
+                        catalogue on the drives.
+                          - If a disk has died, `anvil recover` brings the latest catalogue back from the drives.
+                          - For a mistake in one bucket, try `anvil bucket restore` first.
+                          - To restore the backup, repeat the command with --yes""");
+            }
+            DataFolder folder = environment.folder();
+            Files.createDirectories(folder.root());
+            try (InstanceLock _ = InstanceLock.acquire(folder)
+                    .orElseThrow(() -> new ClientFailure("anvil is running in " + folder
+                            + ": stop it and all other nodes with `anvil down` first"))) {
+                new BackupRestorer(environment, file, output::line).restore();
+            }
+            output.show(Map.of("name", name), () -> """
+                    The backup %s was restored. No shards are deleted until you allow it. Continue with:
+                      anvil up
+                      anvil admin verify
+                      anvil admin sweep resume    deletes what was written after the backup""".formatted(name));
+        }
+    }
+
+    @Command(name = "delete", aliases = "rm", description = "Delete a backup, and the shards that only it has kept.")
+    static final class Delete extends Subcommand {
+        @Parameters(paramLabel = "NAME", description = "The backup, as `anvil backup list` shows it.")
+        private String name = "";
+
+        @Option(names = "--keep-file", description = "Only release its shards, for example if its place is gone.")
+        private boolean keepFile;
+
+        @Override
+        int run(BackupEnvironment environment) throws IOException, SQLException, InterruptedException {
+            BackupName backup = new BackupName(name);
+            return environment.withDatabases(databases -> {
+                try (BackupRows rows = BackupRows.open(databases)) {
+                    rows.lock();
+                    BackupRows.Row row = rows.newestFirst().stream()
+                            .filter(known -> known.name().equals(backup))
+                            .findAny()
+                            .orElseThrow(() -> new ClientFailure("this catalogue does not know the backup " + name
+                                    + " and keeps no shards for it: delete its file yourself"));
+                    if (!keepFile) {
+                        try (BackupPlace place = environment.place(row.place())) {
+                            place.delete(backup);
+                        }
+                    }
+                    rows.forget(backup);
+                }
+                output.show(Map.of("name", name), () -> "The backup " + name + " is no longer kept.");
+                return 0;
+            });
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.anvil.standalone.backup;
+
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.cli.instance.InstanceLock;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.runtime.setting.PostgresUrl;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The data folder and the variables with which backups are created and restored. The folder may be empty. */
+record BackupEnvironment(DataFolder folder, Map<String, String> variables) {
+    @FunctionalInterface
+    interface DatabaseWork<T> {
+        T run(DatabaseUrls databases) throws IOException, SQLException, InterruptedException;
+    }
+
+    /** As for {@code anvil up}, the variables of the process override the files of the folder. */
+    static BackupEnvironment read(DataFolder folder, Map<String, String> process) throws IOException {
+        Map<String, String> variables = new HashMap<>();
+        for (Path file : List.of(folder.settings(), folder.secrets(), folder.databases())) {
+            variables.putAll(variablesIn(file));
+        }
+        Map<String, String> given = new HashMap<>(process);
+        given.values().removeIf(String::isBlank);
+        // In compose files, this is the password of another server.
+        given.remove(SavedNodeFiles.POSTGRES_PASSWORD);
+        variables.putAll(given);
+        return new BackupEnvironment(folder, variables);
+    }
+
+    static Map<String, String> variablesIn(Path file) throws IOException {
+        return Files.notExists(file) ? Map.of() : EnvFile.read(file).values();
+    }
+
+    /** The databases and secrets of the running instance are the right ones, whatever a shell has set. */
+    BackupEnvironment ofRunningInstance() throws IOException {
+        Map<String, String> all = new HashMap<>(variables);
+        all.putAll(variablesIn(folder.env()));
+        return new BackupEnvironment(folder, all);
+    }
+
+    BackupEncryption encryption() {
+        return new BackupEncryption(variables);
+    }
+
+    BackupPlace place(String address) {
+        return BackupPlace.of(address, variables);
+    }
+
+    SavedNodeFiles nodeFiles(DatabaseUrls databases) throws IOException {
+        return SavedNodeFiles.of(folder, variables, EmbeddedPostgres.hasAddress(folder.postgres(), databases));
+    }
+
+    /** Returns empty for the included PostgreSQL. A shell may still have its URLs from an earlier anvil.env. */
+    Optional<DatabaseUrls> externalDatabases() throws IOException {
+        Optional<DatabaseUrls> urls = DatabaseUrls.of(variables);
+        if (urls.isPresent()
+                && PostgresUrl.parse("GLOBAL_DATABASE_URL", urls.get().global())
+                        .password()
+                        .equals(variables.get(SavedNodeFiles.POSTGRES_PASSWORD))) {
+            return DatabaseUrls.read(folder.databases());
+        }
+        return urls;
+    }
+
+    /** For commands. If the instance is stopped, its included PostgreSQL runs for the time of the work. */
+    <T> T withDatabases(DatabaseWork<T> work) throws IOException, SQLException, InterruptedException {
+        Optional<DatabaseUrls> running =
+                InstanceLock.holder(folder).isPresent() ? DatabaseUrls.of(variables) : externalDatabases();
+        if (running.isPresent()) {
+            return work.run(running.get());
+        }
+        String password = variables.get(SavedNodeFiles.POSTGRES_PASSWORD);
+        if (password == null || !EmbeddedPostgres.hasDatabases(folder.postgres())) {
+            throw new ClientFailure(folder + " has no catalogue: give the data folder of the first node with --data"
+                    + " DIR, or set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
+        }
+        try (InstanceLock _ = InstanceLock.acquire(folder)
+                        .orElseThrow(() -> new ClientFailure(
+                                "the instance in " + folder + " is starting or stopping: try again in a moment"));
+                TemporaryPostgres server = new TemporaryPostgres(folder.postgres())) {
+            return work.run(server.start(password));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "BackupEnvironment[" + folder + "]";
+    }
+}

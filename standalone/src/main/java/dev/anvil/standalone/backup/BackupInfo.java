@@ -1,0 +1,60 @@
+package dev.anvil.standalone.backup;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/** A line of {@code anvil backup list}. */
+record BackupInfo(String name, String place, Optional<Long> bytes, State state, List<String> remarks) {
+    enum State {
+        COMPLETE,
+        /** Some of its objects may have lost their content. */
+        INCOMPLETE,
+        UNFINISHED,
+        /** The catalogue has a row, but the place has no file. */
+        MISSING,
+        /** The catalogue has no row, so it does not keep the shards. */
+        UNKNOWN
+    }
+
+    /** The rows of a catalogue. */
+    record Recorded(UUID catalogue, List<BackupRows.Row> rows) {}
+
+    /** Joins the files of one place with the rows for it. */
+    static List<BackupInfo> of(String place, Map<BackupName, Long> files, Optional<Recorded> recorded) {
+        List<BackupInfo> backups = new ArrayList<>();
+        Map<BackupName, Long> unknown = new HashMap<>(files);
+        for (BackupRows.Row row : recorded.map(Recorded::rows).orElse(List.of())) {
+            Optional<Long> bytes = Optional.ofNullable(unknown.remove(row.name()));
+            if (bytes.isPresent() || row.place().equals(place)) {
+                backups.add(new BackupInfo(
+                        row.name().value(), place, bytes, stateOf(row, bytes.isPresent()), row.remarks()));
+            }
+        }
+        unknown.forEach((name, bytes) -> backups.add(new BackupInfo(
+                name.value(),
+                place,
+                Optional.of(bytes),
+                State.UNKNOWN,
+                recorded.stream()
+                        .map(known ->
+                                name.isOf(known.catalogue()) ? "its shards are not kept" : "it is of another catalogue")
+                        .toList())));
+        backups.sort(Comparator.comparing(BackupInfo::name));
+        return backups;
+    }
+
+    private static State stateOf(BackupRows.Row row, boolean hasFile) {
+        if (!row.finished()) {
+            return State.UNFINISHED;
+        }
+        if (!hasFile) {
+            return State.MISSING;
+        }
+        return row.isComplete() ? State.COMPLETE : State.INCOMPLETE;
+    }
+}

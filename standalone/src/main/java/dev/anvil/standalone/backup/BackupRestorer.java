@@ -1,0 +1,160 @@
+package dev.anvil.standalone.backup;
+
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.metadata.database.Schema;
+import dev.anvil.model.FailureMessage;
+import dev.anvil.standalone.database.InstanceDatabases;
+import dev.anvil.standalone.database.PostgresServerUrl;
+import dev.anvil.standalone.database.PostgresSession;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.storage.engine.StorageFailure.DriveRefused;
+import dev.anvil.storage.engine.Superblock;
+import dev.anvil.storage.engine.SuperblockStore;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * Makes a backup the catalogue of a stopped installation. It never deletes a catalogue. After an interruption, the
+ * installation either starts as it was or refuses to start, and the restore can be repeated.
+ */
+record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<String> progress) {
+    /** The caller holds the lock of the data folder. */
+    void restore() throws IOException, SQLException, InterruptedException {
+        DataFolder folder = environment.folder();
+        BackupFile.Manifest manifest = file.manifest();
+        requireOwnDrives(manifest.catalogue());
+        Map<String, String> secrets =
+                manifest.node().mergeSecrets(BackupEnvironment.variablesIn(folder.secrets()), environment.variables());
+        String password = secrets.computeIfAbsent(
+                SavedNodeFiles.POSTGRES_PASSWORD, _ -> UUID.randomUUID().toString());
+        Optional<DatabaseUrls> external = environment.externalDatabases();
+        if (external.isPresent()) {
+            restoreExternal(external.get(), manifest.node(), secrets);
+            return;
+        }
+        InstanceDatabases.requireNoOtherDatabases(folder, PersistedStartOptions.read(folder));
+        // Within this folder, because it may be the mount point of a disk.
+        Path beside = Files.createDirectories(folder.postgres()).resolve("restoring");
+        TemporaryPostgres.delete(beside);
+        try {
+            progress.accept("loading the backup into " + beside);
+            try (TemporaryPostgres server = new TemporaryPostgres(beside)) {
+                file.restoreInto(server.start(password));
+            }
+            writeNodeFiles(manifest.node(), secrets);
+            swap(beside.resolve("data"));
+        } finally {
+            TemporaryPostgres.delete(beside);
+        }
+    }
+
+    private void writeNodeFiles(SavedNodeFiles node, Map<String, String> secrets) throws IOException {
+        DataFolder folder = environment.folder();
+        new EnvFile(secrets).write(folder.secrets());
+        node.addMissingFiles(folder);
+        BackupFolder.sync(folder.root());
+    }
+
+    /** The mark lets the next start replace the copies on the drives, so it must never apply to the former data. */
+    private void swap(Path restored) throws IOException, InterruptedException {
+        Path postgres = environment.folder().postgres();
+        Path data = postgres.resolve("data");
+        if (Files.exists(data, LinkOption.NOFOLLOW_LINKS)) {
+            EmbeddedPostgres.stopIfOrphaned(postgres, System.getenv());
+            Path former = postgres.resolve(
+                    "before-restore-" + Instant.now().toString().replace(":", ""));
+            Files.move(data, former, StandardCopyOption.ATOMIC_MOVE);
+            BackupFolder.sync(postgres);
+            progress.accept("the former catalogue is now in " + former);
+        }
+        Files.writeString(postgres.resolve("restored"), "");
+        BackupFolder.sync(postgres);
+        Files.move(restored, data, StandardCopyOption.ATOMIC_MOVE);
+        BackupFolder.sync(postgres);
+    }
+
+    private void restoreExternal(DatabaseUrls target, SavedNodeFiles node, Map<String, String> secrets)
+            throws IOException, SQLException, InterruptedException {
+        try (PostgresSession global = PostgresSession.open(target.global());
+                PostgresSession regional = PostgresSession.open(target.regional())) {
+            List<PostgresSession> databases = List.of(global, regional);
+            for (PostgresSession database : databases) {
+                requireUnused(database);
+            }
+            for (PostgresSession database : databases) {
+                database.execute(
+                        isUnfinished(database)
+                                ? "drop schema public cascade; create schema public"
+                                : "create schema " + Schema.UNFINISHED_RESTORE);
+            }
+            progress.accept("loading the backup into the databases at " + PostgresServerUrl.parse(target.regional()));
+            file.restoreInto(target);
+            writeNodeFiles(node, secrets);
+            for (PostgresSession database : databases) {
+                database.execute("drop schema " + Schema.UNFINISHED_RESTORE);
+            }
+        }
+    }
+
+    private static void requireUnused(PostgresSession database) throws SQLException {
+        String name = "the database " + database.text("select current_database()");
+        if (!database.isTrue("pg_try_advisory_lock(hashtext('anvil_restore'))")) {
+            throw new ClientFailure("another restore writes to " + name + ", or both URLs name it");
+        }
+        if (!isUnfinished(database)
+                && database.isTrue("exists (select from pg_class where relnamespace = 'public'::regnamespace)")) {
+            throw new ClientFailure(name + " is not empty, and a restore overwrites nothing: stop all services, rename"
+                    + " both databases, and create empty ones in their place");
+        }
+    }
+
+    private static boolean isUnfinished(PostgresSession database) throws SQLException {
+        return database.isTrue("to_regnamespace('" + Schema.UNFINISHED_RESTORE + "') is not null");
+    }
+
+    /** Installations may share a key and a place, as the regions of one cluster do. */
+    private void requireOwnDrives(UUID catalogue) throws IOException {
+        Path drives = environment.folder().drives();
+        if (!Files.isDirectory(drives)) {
+            return;
+        }
+        Set<UUID> catalogues = new HashSet<>();
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(drives, "drive-*")) {
+            for (Path drive : all) {
+                try {
+                    new SuperblockStore(
+                                    new FileSystemDriveDirectory(drive, DirectIo.NONE, 1, new SharedFileSystemSpace()))
+                            .read()
+                            .flatMap(Superblock::catalogue)
+                            .ifPresent(catalogues::add);
+                } catch (IOException | DriveRefused e) {
+                    progress.accept("the drive " + drive + " cannot be read: " + FailureMessage.of(e));
+                }
+            }
+        }
+        if (!catalogues.isEmpty() && !catalogues.contains(catalogue)) {
+            throw new ClientFailure("the backup is of the catalogue " + catalogue + ", but the drives in " + drives
+                    + " belong to " + catalogues + ": choose another backup, or mount the drives of this one");
+        }
+    }
+}

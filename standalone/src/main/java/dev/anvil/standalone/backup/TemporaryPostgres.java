@@ -1,0 +1,75 @@
+package dev.anvil.standalone.backup;
+
+import dev.anvil.standalone.output.StartupProgress;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.FileSystemUtils;
+
+/** An included PostgreSQL that runs for one task. It also stops when a signal ends this process. */
+final class TemporaryPostgres implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TemporaryPostgres.class);
+    private static final long RESERVE_BYTES = 512L << 20;
+
+    private final Path root;
+    private final Thread hook = new Thread(this::stopAtExit, "stop-temporary-postgres");
+    private @Nullable EmbeddedPostgres server;
+
+    TemporaryPostgres(Path root) {
+        this.root = root;
+    }
+
+    /** The write-ahead log of a restore can become as large as the tables. */
+    static boolean fits(Path folder, long databaseBytes) throws IOException {
+        return Files.getFileStore(folder).getUsableSpace() > 2 * databaseBytes + RESERVE_BYTES;
+    }
+
+    /** Also stops the server that a killed process has left in the folder. */
+    static void delete(Path root) throws IOException, InterruptedException {
+        if (Files.exists(root)) {
+            EmbeddedPostgres.stopIfOrphaned(root, System.getenv());
+            FileSystemUtils.deleteRecursively(root);
+        }
+    }
+
+    synchronized DatabaseUrls start(String password) throws IOException, InterruptedException {
+        Runtime.getRuntime().addShutdownHook(hook);
+        PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        server = EmbeddedPostgres.start(root, password, System.getenv(), new StartupProgress(silent));
+        return server.urls();
+    }
+
+    private synchronized void stop() throws IOException, InterruptedException {
+        EmbeddedPostgres running = server;
+        server = null;
+        if (running != null) {
+            running.close();
+        }
+    }
+
+    private void stopAtExit() {
+        try {
+            stop();
+        } catch (IOException | InterruptedException e) {
+            LOG.error("A temporary PostgreSQL did not stop: {}", root, e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException, InterruptedException {
+        stop();
+        try {
+            boolean _ = Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException _) {
+            // The process is ending, and the hook finds the server stopped.
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.anvil.standalone.setting;
+
+import dev.anvil.client.history.HumanDurationFormat;
+import dev.anvil.runtime.setting.InvalidSettingException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where backups are stored, and their schedule. These settings are not in the catalogue, so that no key of the API can
+ * redirect or stop the backups.
+ *
+ * @param place a folder or the URL of a bucket; empty if there is no schedule
+ * @param turnedOff whether an earlier schedule was ended on purpose
+ */
+public record BackupSettings(Optional<String> place, boolean turnedOff, Duration every, int keep) {
+    static final String PLACE = "ANVIL_BACKUP_TO";
+
+    private static final int MAX_KEEP = 1_000;
+    private static final Pattern BUCKET = Pattern.compile("https?://[\\w.:\\[\\]-]+(/\\w[\\w.-]*)+/?");
+    private static final Duration MIN_EVERY = Duration.ofMinutes(1);
+
+    public static BackupSettings read(@Nullable String option, Map<String, String> environment) {
+        Optional<SettingValueWithOrigin> place = SettingValueWithOrigin.of("--backup-to", option, environment, PLACE);
+        boolean off =
+                place.filter(setting -> setting.value().equals(UpSettings.OFF)).isPresent();
+        return new BackupSettings(
+                place.filter(_ -> !off).map(setting -> parsePlace(setting.name(), setting.value())),
+                off,
+                SettingValueWithOrigin.of(environment, "ANVIL_BACKUP_EVERY")
+                        .map(BackupSettings::parseInterval)
+                        .orElse(Duration.ofDays(1)),
+                SettingValueWithOrigin.of(environment, "ANVIL_BACKUP_KEEP")
+                        .map(setting -> setting.number(1, MAX_KEEP))
+                        .orElse(7));
+    }
+
+    /** Returns an absolute path, or a URL without a final slash. */
+    public static String parsePlace(String setting, String text) {
+        if (BUCKET.matcher(text).matches()) {
+            return text.replaceFirst("/$", "");
+        }
+        // The message does not repeat the text, which may contain a password.
+        InvalidSettingException.throwIf(
+                text.isBlank() || text.contains(":/"),
+                setting,
+                "neither a folder nor the URL of a bucket",
+                "give a folder, or https://HOST/BUCKET/PREFIX without credentials");
+        return Path.of(text).toAbsolutePath().normalize().toString();
+    }
+
+    private static Duration parseInterval(SettingValueWithOrigin setting) {
+        return HumanDurationFormat.parse(setting.value())
+                .filter(every -> every.compareTo(MIN_EVERY) >= 0)
+                .orElseThrow(() -> new InvalidSettingException(
+                        setting.name(), "'" + setting.value() + "'", "give at least one minute, for example 6h or 1d"));
+    }
+}
