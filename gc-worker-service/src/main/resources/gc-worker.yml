@@ -36,6 +36,7 @@ anvil:
     region: ${REGION:}
   repair:
     coder: ${ANVIL_CODER:AUTO}
+    share: ${ANVIL_REPAIR_SHARE:0.15}
   worker:
     concurrency: ${ANVIL_WORKER_CONCURRENCY:16}
   lifecycle:

@@ -14,10 +14,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses drives for new shards by placement, among the drives that membership considers healthy. */
 public final class HealthyTargetDriveSelector implements TargetDriveSelector {
     private final Supplier<ClusterView> views;
+    private volatile @Nullable Converted latest;
+
+    private record Converted(ClusterView view, PlacementView placement) {}
 
     public HealthyTargetDriveSelector(Supplier<ClusterView> views) {
         this.views = views;
@@ -26,6 +30,19 @@ public final class HealthyTargetDriveSelector implements TargetDriveSelector {
     @Override
     public List<DriveId> candidates(BlobId blob, Set<DriveId> others) {
         ClusterView view = views.get();
+        Converted converted = latest;
+        if (converted == null || !converted.view().equals(view)) {
+            converted = new Converted(view, placementOf(view));
+            latest = converted;
+        }
+        // A worker on an unreachable node can write there, but other nodes could not read the shard.
+        return converted.placement().drivesForAdditionalShard(blob, others).stream()
+                .sorted(Comparator.comparing(drive ->
+                        view.nodeOf(drive).filter(NodeView::unreachable).isPresent()))
+                .toList();
+    }
+
+    private static PlacementView placementOf(ClusterView view) {
         List<PlacementDrive> drives = new ArrayList<>();
         for (NodeView node : view.nodes(NodeRole.STORAGE)) {
             for (var drive : node.drives()) {
@@ -37,11 +54,6 @@ public final class HealthyTargetDriveSelector implements TargetDriveSelector {
                 }
             }
         }
-        // A worker on an unreachable node can write there, but other nodes could not read the shard.
-        return new PlacementView(drives)
-                .drivesForAdditionalShard(blob, others).stream()
-                        .sorted(Comparator.comparing(drive ->
-                                view.nodeOf(drive).filter(NodeView::unreachable).isPresent()))
-                        .toList();
+        return new PlacementView(drives);
     }
 }

@@ -21,7 +21,7 @@ public final class RepairAndDrainTracker {
     private final AtomicInteger running = new AtomicInteger();
     private volatile Instant lastCompleted = Instant.EPOCH;
 
-    RepairAndDrainTracker(InstantSource clock) {
+    public RepairAndDrainTracker(InstantSource clock) {
         this.clock = clock;
     }
 
@@ -43,18 +43,29 @@ public final class RepairAndDrainTracker {
 
             @Override
             public TaskOutcome handle(Task task, LeaseCheck lease) throws InterruptedException {
-                running.incrementAndGet();
-                try {
-                    TaskOutcome outcome = handler.handle(task, lease);
-                    // Tasks that are postponed again and again, for example for lack of drives, are no backlog.
-                    if (outcome instanceof TaskOutcome.Done) {
-                        lastCompleted = clock.instant();
-                    }
-                    return outcome;
-                } finally {
-                    running.decrementAndGet();
-                }
+                return track(() -> handler.handle(task, lease));
             }
         };
+    }
+
+    /** The execution of one task. */
+    @FunctionalInterface
+    public interface Execution {
+        TaskOutcome run() throws InterruptedException;
+    }
+
+    /** Executes and counts an urgent task. */
+    public TaskOutcome track(Execution execution) throws InterruptedException {
+        running.incrementAndGet();
+        try {
+            TaskOutcome outcome = execution.run();
+            // Tasks that are postponed again and again, for example for lack of drives, are no backlog.
+            if (outcome instanceof TaskOutcome.Done) {
+                lastCompleted = clock.instant();
+            }
+            return outcome;
+        } finally {
+            running.decrementAndGet();
+        }
     }
 }

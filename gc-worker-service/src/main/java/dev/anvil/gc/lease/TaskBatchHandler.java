@@ -13,6 +13,11 @@ public interface TaskBatchHandler {
 
     TaskType type();
 
+    /** Returns false while tasks take long. They are then leased one by one, so that all workers get some of them. */
+    default boolean wantsBatches() {
+        return true;
+    }
+
     /**
      * Executes the tasks. Checks the catalogue first, and skips tasks whose lease is lost.
      *

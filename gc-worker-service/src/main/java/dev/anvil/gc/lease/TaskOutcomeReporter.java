@@ -46,6 +46,10 @@ final class TaskOutcomeReporter {
                     LOG.debug("{}: {}", task, done.description());
                     yield queue.complete(task) ? DONE : LOST;
                 }
+                case TaskOutcome.Failed failed -> {
+                    LOG.warn("Task failed: {}, attempt {}", task, task.attempts(), failed.failure());
+                    yield fail(task, lease, failed.failure());
+                }
                 case TaskOutcome.Postponed postponed -> {
                     LOG.debug("{} waits {} s: {}", task, postponed.delay().toSeconds(), postponed.reason());
                     yield queue.postpone(task, shorten(postponed.reason()), postponed.delay()) ? "postponed" : LOST;

@@ -10,8 +10,10 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -134,14 +136,18 @@ public final class Worker implements AutoCloseable {
 
     /** Leases as many tasks as fit into the free slots. Each batch occupies one. */
     private List<List<Task>> lease(int free) {
-        List<Task> tasks = queue.lease(free, batchHandlers.keySet(), settings.lease(), settings.poll());
+        Set<TaskType> batched = batchHandlers.values().stream()
+                .filter(TaskBatchHandler::wantsBatches)
+                .map(TaskBatchHandler::type)
+                .collect(Collectors.toSet());
+        List<Task> tasks = queue.lease(free, batched, settings.lease(), settings.poll());
         if (stopping) {
             // The worker stopped while the queue was answering. Without this, the tasks would wait until their leases
             // expire.
             tasks.forEach(reporter::returnTask);
             return List.of();
         }
-        return TaskBatcher.batch(tasks, batchHandlers.keySet());
+        return TaskBatcher.batch(tasks, batched);
     }
 
     private void perform(List<Task> batch) {

@@ -11,14 +11,11 @@ import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.blob.TargetDriveSelector;
 import dev.anvil.gc.lease.LeaseCheck;
-import dev.anvil.gc.lease.TaskHandler;
 import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.gc.lease.TaskRetryDelayPolicy;
-import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardPlacement;
-import dev.anvil.model.task.TaskType;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,7 +36,7 @@ import org.springframework.stereotype.Component;
  * does not answer is not a loss, since it may return with its shards.
  */
 @Component
-final class RepairHandler implements TaskHandler {
+final class RepairHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RepairHandler.class);
 
     /** The number of target drives that one run tries for a shard. */
@@ -51,6 +48,7 @@ final class RepairHandler implements TaskHandler {
     private final TargetDriveSelector targets;
     private final LostDriveDetector lostDrives;
     private final TaskRetryDelayPolicy retryDelay;
+    private final RepairThrottle throttle;
     private final InstantSource clock;
 
     RepairHandler(
@@ -60,6 +58,7 @@ final class RepairHandler implements TaskHandler {
             TargetDriveSelector targets,
             LostDriveDetector lostDrives,
             TaskRetryDelayPolicy retryDelay,
+            RepairThrottle throttle,
             InstantSource clock) {
         this.catalogue = catalogue;
         this.repairer = repairer;
@@ -67,27 +66,23 @@ final class RepairHandler implements TaskHandler {
         this.targets = targets;
         this.lostDrives = lostDrives;
         this.retryDelay = retryDelay;
+        this.throttle = throttle;
         this.clock = clock;
     }
 
-    @Override
-    public TaskType type() {
-        return TaskType.REPAIR_BLOB;
-    }
-
-    @Override
-    public TaskOutcome handle(Task task, LeaseCheck lease) throws InterruptedException {
-        BlobId blob = BlobId.parse(task.subject());
+    /** @param status may be outdated, because the catalogue refuses a shard for a placement that has changed */
+    TaskOutcome handle(Task task, BlobStatus status, LeaseCheck lease) throws InterruptedException {
         Findings findings = new Findings();
         List<String> problems = new ArrayList<>();
         int rebuilt = 0;
-        // Each round restores one shard and reads the catalogue again, because the blob may have changed during the
-        // previous round.
+        BlobStatus current = status;
+        // Each round restores one shard. A further one reads the catalogue again, because the placement has changed.
         for (int round = 0; ; round++) {
-            lease.requireHeld();
-            if (!(catalogue.lookUp(blob) instanceof BlobStatus.Live live)) {
+            if (!(current instanceof BlobStatus.Live live)) {
                 return new TaskOutcome.Done("the blob is not live; nothing to repair");
             }
+            throttle.pauseIfDue();
+            lease.requireHeld();
             if (round == 0) {
                 examine(live.layout(), findings, lease);
             }
@@ -98,6 +93,10 @@ final class RepairHandler implements TaskHandler {
             Optional<String> problem = rebuild(live, slot.get(), findings);
             problem.ifPresent(problems::add);
             rebuilt += problem.isEmpty() ? 1 : 0;
+            if (problem.isEmpty() && findings.areAllAttempted()) {
+                break;
+            }
+            current = catalogue.lookUp(live.layout().blob());
         }
         if (problems.isEmpty()) {
             return new TaskOutcome.Done("rebuilt " + rebuilt + " shards" + findings.unreachableMessage());
@@ -131,7 +130,8 @@ final class RepairHandler implements TaskHandler {
         List<String> refusals = new ArrayList<>();
         for (DriveId target : targetsFor(layout, slot)) {
             try {
-                ShardPlacement replacement = repairer.rebuild(layout, slot, target, findings::add);
+                ShardPlacement replacement =
+                        repairer.rebuild(layout, slot, target, findings::add, throttle::pauseIfDue);
                 if (!catalogue.swap(layout.blob(), slot, live.placementVersion(), replacement)) {
                     // The other change of the blob is kept, and this shard is garbage.
                     return Optional.of("slot " + slot + ": the placement was changed in the meantime");
@@ -181,6 +181,10 @@ final class RepairHandler implements TaskHandler {
             } else {
                 unreachableDrives.add(damage.shard().drive());
             }
+        }
+
+        boolean areAllAttempted() {
+            return attempted.containsAll(lost.keySet());
         }
 
         boolean hasLost() {

@@ -59,7 +59,7 @@ public final class FakeCatalogue implements BlobCatalogue {
     }
 
     @Override
-    public BlobStatus lookUp(BlobId blob) {
+    public synchronized BlobStatus lookUp(BlobId blob) {
         return blobs.getOrDefault(blob, new BlobStatus.Unknown());
     }
 
@@ -94,7 +94,7 @@ public final class FakeCatalogue implements BlobCatalogue {
     }
 
     @Override
-    public boolean swap(BlobId blob, int slot, int placementVersion, ShardPlacement fresh) {
+    public synchronized boolean swap(BlobId blob, int slot, int placementVersion, ShardPlacement fresh) {
         if (!(lookUp(blob) instanceof BlobStatus.Live live) || live.placementVersion() != placementVersion) {
             return false;
         }

@@ -47,6 +47,18 @@ class TaskBatchRunnerTest {
     }
 
     @Test
+    void failureOfOneTaskDoesNotRepeatTheOthers() {
+        run(
+                2,
+                task -> task.id() == 2
+                        ? new TaskOutcome.Failed(new IllegalStateException("too few shards"))
+                        : new TaskOutcome.Done(""));
+
+        assertThat(sizes).containsExactly(2);
+        assertThat(queue.results).containsEntry(1L, "done").containsEntry(2L, "failed: too few shards");
+    }
+
+    @Test
     void repeatsTasksOneByOneAfterAFailure() {
         run(4, task -> {
             if (task.id() == 2) {

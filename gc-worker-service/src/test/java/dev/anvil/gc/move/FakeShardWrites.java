@@ -37,7 +37,8 @@ public final class FakeShardWrites implements BlobRepairer, BlobRewriter {
     }
 
     @Override
-    public ShardPlacement rebuild(BlobLayout blob, int slot, DriveId target, DamageListener damage) {
+    public ShardPlacement rebuild(
+            BlobLayout blob, int slot, DriveId target, DamageListener damage, Runnable betweenStripes) {
         throw new AssertionError("shards that are moved must be copied, not reconstructed");
     }
 

@@ -1,6 +1,7 @@
 package dev.anvil.gc.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.blob.BlobRepairer;
 import dev.anvil.blob.DamageListener;
@@ -13,8 +14,11 @@ import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.lease.LeaseCheck;
+import dev.anvil.gc.lease.RepairAndDrainTracker;
 import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.gc.lease.TaskRetryDelayPolicy;
+import dev.anvil.gc.lease.WorkerSettings;
+import dev.anvil.gc.rebalance.RebalancingClient;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -33,6 +37,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class RepairHandlerTest {
@@ -45,8 +53,9 @@ class RepairHandlerTest {
     private final Map<Integer, ShardFailure> damaged = new HashMap<>();
     private final Set<DriveId> refusing = new HashSet<>();
     private final Set<DriveId> decommissioned = new HashSet<>();
-    private final List<Integer> rebuilt = new ArrayList<>();
+    private final List<Integer> rebuilt = new CopyOnWriteArrayList<>();
     private Runnable whileRebuilding = () -> {};
+    private final AtomicInteger pauses = new AtomicInteger();
     private int checks;
 
     private final RepairHandler handler = new RepairHandler(
@@ -61,13 +70,95 @@ class RepairHandlerTest {
             new LostDriveDetector(
                     () -> ClusterView.EMPTY, decommissioned::contains, Duration.ofDays(1), InstantSource.fixed(now)),
             TaskRetryDelayPolicy.FOR_DRIVES,
+            new RepairThrottle(
+                    _ -> new RebalancingClient.Traffic(1_000_000, 0),
+                    seven::size,
+                    0.1,
+                    InstantSource.fixed(now.plusMillis(500)),
+                    _ -> pauses.incrementAndGet()),
             InstantSource.fixed(now));
+
+    private final RepairAndDrainTracker tracker = new RepairAndDrainTracker(InstantSource.fixed(now));
+    private final RepairBatchHandler batches = new RepairBatchHandler(
+            catalogue,
+            handler,
+            tracker,
+            new WorkerSettings(1, Duration.ofMinutes(1), Duration.ZERO, Duration.ZERO, Duration.ZERO));
+
+    @Test
+    void smallBlobsShareOneLookUpAndAreRepairedTogetherUpToALimit() throws InterruptedException {
+        Phaser together = new Phaser(8);
+        AtomicInteger running = new AtomicInteger();
+        whileRebuilding = () -> {
+            assertThat(running.incrementAndGet()).isLessThanOrEqualTo(8);
+            int phase = together.arrive();
+            await().until(() -> together.getPhase() > phase);
+            running.decrementAndGet();
+        };
+
+        assertThat(batches.handle(tasks(16, 1_000)).values())
+                .hasSize(16)
+                .containsOnly(new TaskOutcome.Done("rebuilt 1 shards"));
+
+        assertThat(catalogue.batches).containsExactly(16);
+        assertThat(tracker.isRunning()).isTrue();
+    }
+
+    @Test
+    void failureAndLostLeaseConcernOnlyTheirOwnTasks() throws InterruptedException {
+        Map<Task, LeaseCheck> tasks = tasks(4, 1_000);
+        Task lost = tasks.keySet().iterator().next();
+        tasks.put(lost, () -> false);
+        AtomicBoolean failed = new AtomicBoolean();
+        whileRebuilding = () -> {
+            if (!failed.getAndSet(true)) {
+                throw new IllegalStateException("injected");
+            }
+        };
+
+        Map<Task, TaskOutcome> outcomes = batches.handle(tasks);
+
+        assertThat(outcomes).hasSize(3).doesNotContainKey(lost);
+        assertThat(outcomes.values())
+                .filteredOn(TaskOutcome.Failed.class::isInstance)
+                .hasSize(1);
+        assertThat(rebuilt).hasSize(2);
+    }
+
+    @Test
+    void largeBlobsAreLeasedOneByOne() throws InterruptedException {
+        batches.handle(tasks(2, 1_000));
+        assertThat(batches.wantsBatches()).isTrue();
+        batches.handle(tasks(2, 1 << 30));
+        assertThat(batches.wantsBatches()).isFalse();
+    }
+
+    @Test
+    void pausesForClientsBeforeABlobAndWithinIt() throws InterruptedException {
+        batches.handle(tasks(1, 1_000));
+        assertThat(pauses).hasValue(2);
+    }
+
+    private Map<Task, LeaseCheck> tasks(int count, long length) {
+        BlobLayout model = without(store(), 3);
+        Map<Task, LeaseCheck> tasks = new HashMap<>();
+        for (int i = 0; i < count; i++) {
+            BlobId blob = BlobId.create(now);
+            catalogue.live(new BlobLayout(blob, length, model.scheme(), model.unitBytes(), model.shards()));
+            tasks.put(task(blob), HELD);
+        }
+        return tasks;
+    }
+
+    private TaskOutcome repair(BlobId blob) throws InterruptedException {
+        return handler.handle(task(blob), catalogue.lookUp(blob), HELD);
+    }
 
     @Test
     void restoresAMissingShardWithoutCheckingTheOthers() throws InterruptedException {
         BlobLayout blob = catalogue.live(without(store(), 3));
 
-        assertThat(handler.handle(task(blob.blob()), HELD)).isEqualTo(new TaskOutcome.Done("rebuilt 1 shards"));
+        assertThat(repair(blob.blob())).isEqualTo(new TaskOutcome.Done("rebuilt 1 shards"));
 
         assertThat(rebuilt).containsExactly(3);
         assertThat(checks).isZero();
@@ -82,7 +173,7 @@ class RepairHandlerTest {
         damaged.put(1, ShardFailure.CORRUPT);
         damaged.put(4, ShardFailure.SHARD_UNKNOWN);
 
-        assertThat(handler.handle(task(blob.blob()), HELD)).isEqualTo(new TaskOutcome.Done("rebuilt 2 shards"));
+        assertThat(repair(blob.blob())).isEqualTo(new TaskOutcome.Done("rebuilt 2 shards"));
 
         assertThat(rebuilt).containsExactly(1, 4);
         assertThat(layout(blob.blob()).shard(1)).isNotEqualTo(blob.shard(1));
@@ -94,7 +185,7 @@ class RepairHandlerTest {
         BlobLayout blob = catalogue.live(store());
         damaged.put(1, ShardFailure.CORRUPT);
 
-        handler.handle(task(blob.blob()), HELD);
+        repair(blob.blob());
 
         assertThat(drives.on(seven.get(1))).contains(blob.shard(1).orElseThrow().shard());
     }
@@ -104,7 +195,7 @@ class RepairHandlerTest {
         BlobLayout blob = catalogue.live(store());
         damaged.put(2, ShardFailure.UNREACHABLE);
 
-        assertThat(handler.handle(task(blob.blob()), HELD)).isInstanceOf(TaskOutcome.Done.class);
+        assertThat(repair(blob.blob())).isInstanceOf(TaskOutcome.Done.class);
 
         assertThat(rebuilt).isEmpty();
     }
@@ -115,7 +206,7 @@ class RepairHandlerTest {
         decommissioned.add(seven.get(2));
         refusing.add(seven.get(2));
 
-        assertThat(handler.handle(task(blob.blob()), HELD)).isInstanceOf(TaskOutcome.Done.class);
+        assertThat(repair(blob.blob())).isInstanceOf(TaskOutcome.Done.class);
 
         assertThat(layout(blob.blob()).shard(2).orElseThrow().drive()).isEqualTo(seven.get(6));
     }
@@ -125,7 +216,7 @@ class RepairHandlerTest {
         BlobLayout blob = catalogue.live(without(store(), 3));
         refusing.add(seven.get(3));
 
-        assertThat(handler.handle(task(blob.blob()), HELD)).isInstanceOf(TaskOutcome.Done.class);
+        assertThat(repair(blob.blob())).isInstanceOf(TaskOutcome.Done.class);
 
         assertThat(layout(blob.blob()).shard(3).orElseThrow().drive()).isEqualTo(seven.get(6));
     }
@@ -135,7 +226,7 @@ class RepairHandlerTest {
         BlobLayout blob = catalogue.live(without(store(), 3));
         refusing.addAll(seven);
 
-        assertThat(handler.handle(task(blob.blob()), HELD))
+        assertThat(repair(blob.blob()))
                 .isInstanceOfSatisfying(
                         TaskOutcome.Postponed.class,
                         later -> assertThat(later.reason()).contains("slot 3"));
@@ -146,7 +237,7 @@ class RepairHandlerTest {
         BlobLayout blob = catalogue.live(without(store(), 3));
         whileRebuilding = () -> catalogue.dead(blob);
 
-        assertThat(handler.handle(task(blob.blob()), HELD))
+        assertThat(repair(blob.blob()))
                 .isInstanceOfSatisfying(
                         TaskOutcome.Done.class,
                         done -> assertThat(done.description()).contains("not live"));
@@ -163,10 +254,10 @@ class RepairHandlerTest {
             assertThat(catalogue.swap(blob.blob(), 3, 1, winner)).isTrue();
         };
 
-        assertThat(handler.handle(task(blob.blob()), HELD)).isInstanceOf(TaskOutcome.Postponed.class);
+        assertThat(repair(blob.blob())).isInstanceOf(TaskOutcome.Postponed.class);
 
         assertThat(layout(blob.blob()).shard(3)).contains(winner);
-        assertThat(handler.handle(task(blob.blob()), HELD)).isInstanceOf(TaskOutcome.Done.class);
+        assertThat(repair(blob.blob())).isInstanceOf(TaskOutcome.Done.class);
         assertThat(layout(blob.blob()).shard(3)).contains(winner);
     }
 
@@ -174,8 +265,8 @@ class RepairHandlerTest {
     void deadBlobsNeedNoRepair() throws InterruptedException {
         BlobLayout blob = catalogue.dead(without(store(), 3));
 
-        assertThat(handler.handle(task(blob.blob()), HELD)).isInstanceOf(TaskOutcome.Done.class);
-        assertThat(handler.handle(task(BlobId.create(now)), HELD)).isInstanceOf(TaskOutcome.Done.class);
+        assertThat(repair(blob.blob())).isInstanceOf(TaskOutcome.Done.class);
+        assertThat(repair(BlobId.create(now))).isInstanceOf(TaskOutcome.Done.class);
         assertThat(rebuilt).isEmpty();
     }
 
@@ -211,7 +302,8 @@ class RepairHandlerTest {
         }
 
         @Override
-        public ShardPlacement rebuild(BlobLayout blob, int slot, DriveId target, DamageListener damage) {
+        public ShardPlacement rebuild(
+                BlobLayout blob, int slot, DriveId target, DamageListener damage, Runnable betweenStripes) {
             if (refusing.contains(target)) {
                 throw new ShardException(ShardFailure.DRIVE_FULL, "full");
             }
@@ -221,7 +313,7 @@ class RepairHandlerTest {
             whileRebuilding.run();
             rebuilt.add(slot);
             ShardPlacement fresh = new ShardPlacement(target, ShardId.create(now));
-            drives.on(target).add(fresh.shard());
+            betweenStripes.run();
             return fresh;
         }
     }

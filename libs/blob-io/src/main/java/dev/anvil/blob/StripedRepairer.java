@@ -25,13 +25,14 @@ final class StripedRepairer implements BlobRepairer {
     }
 
     @Override
-    public ShardPlacement rebuild(BlobLayout blob, int slot, DriveId target, DamageListener damage) {
-        return write(blob, slot, target, UnitPositionSet.NONE, UnitPositionSet.of(slot), damage);
+    public ShardPlacement rebuild(
+            BlobLayout blob, int slot, DriveId target, DamageListener damage, Runnable betweenStripes) {
+        return write(blob, slot, target, UnitPositionSet.NONE, UnitPositionSet.of(slot), damage, betweenStripes);
     }
 
     @Override
     public ShardPlacement move(BlobLayout blob, int slot, DriveId target, DamageListener damage) {
-        return write(blob, slot, target, UnitPositionSet.of(slot), UnitPositionSet.NONE, damage);
+        return write(blob, slot, target, UnitPositionSet.of(slot), UnitPositionSet.NONE, damage, () -> {});
     }
 
     private ShardPlacement write(
@@ -40,7 +41,8 @@ final class StripedRepairer implements BlobRepairer {
             DriveId target,
             UnitPositionSet wanted,
             UnitPositionSet excluded,
-            DamageListener damage) {
+            DamageListener damage,
+            Runnable betweenStripes) {
         if (slot >= blob.scheme().shards()) {
             throw new IllegalArgumentException("blob " + blob.blob() + " of " + blob.scheme() + " has no slot " + slot);
         }
@@ -56,7 +58,7 @@ final class StripedRepairer implements BlobRepairer {
         boolean durable = false;
         try (StripeReader source =
                 new StripeReader(context, blob, 0, StripeLayout.of(blob).count(), wanted, excluded, damage)) {
-            awaitDurable(copyInto(writer, blob, slot, source));
+            awaitDurable(copyInto(writer, blob, slot, source, betweenStripes));
             durable = true;
             context.statistics().add(Event.REBUILT_SHARD, 1);
             return newShard;
@@ -67,7 +69,8 @@ final class StripedRepairer implements BlobRepairer {
         }
     }
 
-    private CompletableFuture<Void> copyInto(ShardWriter writer, BlobLayout blob, int slot, StripeReader source) {
+    private CompletableFuture<Void> copyInto(
+            ShardWriter writer, BlobLayout blob, int slot, StripeReader source, Runnable betweenStripes) {
         ErasureCoder coder =
                 context.coding().coder(blob.scheme().data(), blob.scheme().parity());
         UnitPositionSet lost = UnitPositionSet.of(slot);
@@ -81,6 +84,7 @@ final class StripedRepairer implements BlobRepairer {
                 return writer.appendAndSeal(unit.array(), unit.offset(), stripe.unitLength());
             }
             writer.append(unit.array(), unit.offset(), stripe.unitLength());
+            betweenStripes.run();
         }
         return writer.seal();
     }

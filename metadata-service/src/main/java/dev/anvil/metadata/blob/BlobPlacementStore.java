@@ -4,6 +4,7 @@ import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.RequestBatcher;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
@@ -33,6 +34,7 @@ public final class BlobPlacementStore {
     private static final int MAX_SHARDS = 10_000;
     private static final int MAX_DRIVES = 1_000;
     private static final int MAX_BLOBS = 1_000;
+    private static final int MAX_SWAPS = 64;
     /** Few enough for one statement to stay far below its timeout. */
     private static final int COUNTED_BLOBS_PER_STATEMENT = 50_000;
     /** Many readers may report the same damage. Reports within this time cause one repair. */
@@ -41,6 +43,9 @@ public final class BlobPlacementStore {
     private final RegionalDatabase database;
     private final ShardDeletionSafetySettings settings;
     private final PostRestoreDeletionHalt deletionHalt;
+    private final RequestBatcher<Swap, String> swaps = new RequestBatcher<>(MAX_SWAPS, this::swapAll);
+
+    record Swap(BlobId blob, int slot, int placementVersion, ShardPlacement replacement) {}
 
     public BlobPlacementStore(RegionalDatabase database, ShardDeletionSafetySettings settings) {
         this.database = database;
@@ -142,20 +147,38 @@ public final class BlobPlacementStore {
 
     /**
      * Replaces the shard in a slot, if the blob is live and its placement has not changed. If this returns false, the
-     * new shard is garbage.
+     * new shard is garbage. Concurrent calls share a transaction.
      */
     public boolean swapShard(BlobId blob, int slot, int placementVersion, ShardPlacement replacement) {
-        String outcome = database.value(
-                String.class,
-                "select swap_shard(?, ?, ?, ?, ?, ?, ?::interval)",
-                blob.value(),
-                slot,
-                placementVersion,
-                ShardPlacementCodec.encode(Map.of(0, replacement), 1),
-                !replacement.shard().isOf(blob),
-                BlobSqlParameters.timestamp(replacement.shard().createdAt()),
-                SqlValues.interval(settings.commitAge()));
-        return isReplaced(outcome);
+        return isReplaced(swaps.execute(new Swap(blob, slot, placementVersion, replacement)));
+    }
+
+    /** Returns the outcomes in the order of the swaps. They are executed in the order in which blobs must be locked. */
+    List<String> swapAll(List<Swap> batch) {
+        return database.list(
+                (row, _) -> row.getString("outcome"),
+                """
+                with swapped as materialized (
+                    select place, swap_shard(id, slot, version, shard, stray, birth, ?::interval) as outcome
+                    from (
+                        select * from unnest(?::uuid[], ?::integer[], ?::integer[], ?::bytea[], ?::boolean[],
+                            ?::timestamptz[]) with ordinality as swap (id, slot, version, shard, stray, birth, place)
+                        order by id, place) as sorted)
+                select outcome from swapped order by place""",
+                SqlValues.interval(settings.commitAge()),
+                batch.stream().map(swap -> swap.blob().value()).toArray(UUID[]::new),
+                batch.stream().map(Swap::slot).toArray(Integer[]::new),
+                batch.stream().map(Swap::placementVersion).toArray(Integer[]::new),
+                batch.stream()
+                        .map(swap -> ShardPlacementCodec.encode(Map.of(0, swap.replacement()), 1))
+                        .toArray(byte[][]::new),
+                batch.stream()
+                        .map(swap -> !swap.replacement().shard().isOf(swap.blob()))
+                        .toArray(Boolean[]::new),
+                batch.stream()
+                        .map(swap -> swap.replacement().shard().createdAt())
+                        .map(birth -> BlobSqlParameters.timestamp(birth).toString())
+                        .toArray(String[]::new));
     }
 
     /**

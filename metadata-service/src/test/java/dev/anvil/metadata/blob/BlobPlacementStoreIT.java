@@ -121,6 +121,25 @@ class BlobPlacementStoreIT {
     }
 
     @Test
+    void swapsOfOneTransactionHaveTheirOwnOutcomes() {
+        BlobId first = put("first").blob();
+        BlobId second = put("second").blob();
+        ShardPlacement old = new ShardPlacement(DriveId.create(), ShardId.create(AN_HOUR_AGO.minus(DAY)));
+        ShardPlacement winner = fresh();
+
+        List<String> outcomes = CATALOGUE.blobs.swapAll(List.of(
+                new BlobPlacementStore.Swap(second, 1, 0, winner),
+                new BlobPlacementStore.Swap(first, 1, 0, old),
+                new BlobPlacementStore.Swap(second, 1, 0, fresh()),
+                new BlobPlacementStore.Swap(BlobId.create(AN_HOUR_AGO), 1, 0, fresh()),
+                new BlobPlacementStore.Swap(first, 2, 0, fresh())));
+
+        assertThat(outcomes).containsExactly("OK", "SHARD_TOO_OLD", "LOST", "LOST", "OK");
+        assertThat(CATALOGUE.get(bucket, "second").parts().getFirst().blob().shard(1))
+                .contains(winner);
+    }
+
+    @Test
     void shardIsReplacedOnlyIfThePlacementIsUnchanged() {
         BlobLayout layout = put("k");
         ShardPlacement fresh = fresh();
