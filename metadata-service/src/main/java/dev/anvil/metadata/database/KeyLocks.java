@@ -70,6 +70,10 @@ final class KeyLocks {
         }
     }
 
+    boolean isInUse(ChangedKey key) {
+        return locks.containsKey(key);
+    }
+
     /** Returns the number of keys that are being changed. */
     int size() {
         return locks.size();

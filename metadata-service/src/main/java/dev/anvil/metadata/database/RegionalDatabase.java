@@ -85,6 +85,11 @@ public final class RegionalDatabase {
         return keys.exclusive(key, change);
     }
 
+    /** Returns whether {@link #changeKey} would have to wait now. */
+    public boolean isBeingChanged(ChangedKey key) {
+        return keys.isInUse(key);
+    }
+
     /** Like {@link #changeKey} for changes that do not wait for each other, such as those of different parts. */
     public <T> T changePartOfKey(ChangedKey key, Supplier<T> change) {
         return keys.shared(key, change);

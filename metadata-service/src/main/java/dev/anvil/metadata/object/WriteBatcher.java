@@ -46,7 +46,8 @@ final class WriteBatcher<Q, R> {
     private final Function<Q, Map<String, @Nullable Object>> parameters;
     private final Map<Class<?>, List<String>> arrays;
     private final RowReader<Q, R> reader;
-    private final RequestBatcher<Q, Outcome<R>> batcher = new RequestBatcher<>(MAX_BATCH_SIZE, this::executeBatch);
+    private final RequestBatcher<Q, Outcome<R>> batcher =
+            new RequestBatcher<>(MAX_BATCH_SIZE, this::executeUnlessQueued);
 
     /**
      * @param sql a query that executes all writes, and returns a row with the outcome of each, in order
@@ -86,6 +87,13 @@ final class WriteBatcher<Q, R> {
             throw outcome.refusal();
         }
         return outcome.result();
+    }
+
+    /** A write waits for others of its key outside the batcher, whose few statements serve all keys. */
+    private List<Outcome<R>> executeUnlessQueued(List<Q> writes) {
+        return writes.size() == 1 && database.isBeingChanged(key.apply(writes.getFirst()))
+                ? List.of(new Outcome<>(Optional.empty(), null))
+                : executeBatch(writes);
     }
 
     List<Outcome<R>> executeBatch(List<Q> writes) {
