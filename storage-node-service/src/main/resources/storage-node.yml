@@ -48,7 +48,7 @@ anvil:
     reserve: ${ANVIL_STORAGE_RESERVE:256MB}
     open-shard-limit: ${ANVIL_STORAGE_OPEN_SHARD_LIMIT:1h}
     compaction-rate: ${ANVIL_STORAGE_COMPACTION_RATE:64MB}
-    scrub-rate: ${ANVIL_STORAGE_SCRUB_RATE:8MB}
+    scrub-rate: ${ANVIL_STORAGE_SCRUB_RATE:}
     scrub-every: ${ANVIL_STORAGE_SCRUB_EVERY:24h}
     zone: ${ANVIL_ZONE:}
     public-address: ${PUBLIC_GRPC_ADDR:}

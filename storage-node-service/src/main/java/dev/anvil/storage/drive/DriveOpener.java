@@ -303,6 +303,11 @@ final class DriveOpener implements AutoCloseable {
         return Set.copyOf(folders.subList(0, count));
     }
 
+    /** The indexes share half of the heap. While one of them grows, it also needs its old table of half the size. */
+    private long indexBytes() {
+        return Runtime.getRuntime().maxMemory() / (2L * settings.folders().size() + 1);
+    }
+
     private LocalDrive open(Claim claim, NodeId node, Set<DriveId> ids) {
         Path folder = claim.folder();
         Optional<DriveId> knownId = claim.isOf(node)
@@ -316,7 +321,8 @@ final class DriveOpener implements AutoCloseable {
                         + " is a copy of another open drive: remove one of them");
             }
             String device = Files.getFileStore(folder).name();
-            Drive drive = Drive.open(disk, superblock, settings.engine(), settings.scrub(), clock, random);
+            Drive drive =
+                    Drive.open(disk, superblock, settings.engine(), settings.scrub(), indexBytes(), clock, random);
             registerForClose(folder, drive);
             drive.status()
                     .warnings()

@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -47,6 +49,7 @@ final class DriveReopener {
     private final Map<Path, Attempt> attempts = new ConcurrentHashMap<>();
     private final Map<Path, Thread> running = new HashMap<>();
     private final Map<Path, String> reported = new ConcurrentHashMap<>();
+    private final Map<Path, List<String>> warned = new HashMap<>();
     private final Map<Path, Instant> scrubbed = new HashMap<>();
 
     DriveReopener(LocalDrives drives, DriveOpener opener, InstantSource clock) {
@@ -101,6 +104,11 @@ final class DriveReopener {
                     failure,
                     open.drive().failure().orElse(null));
         }
+        List<String> known =
+                Objects.requireNonNullElse(warned.put(open.folder(), status.warnings()), status.warnings());
+        status.warnings().stream()
+                .filter(warning -> !known.contains(warning))
+                .forEach(warning -> LOG.warn("Drive warning: {} in {}: {}", open.id(), open.folder(), warning));
         Instant before = scrubbed.put(open.folder(), status.scrubbed());
         if (before != null && status.scrubbed().isAfter(before)) {
             LOG.info(

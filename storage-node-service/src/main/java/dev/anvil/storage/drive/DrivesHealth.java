@@ -36,7 +36,7 @@ final class DrivesHealth implements HealthIndicator {
 
     private static String describe(DriveStatus status) {
         StringBuilder description = new StringBuilder("open");
-        if (status.usableBytes() == 0) {
+        if (status.isFull()) {
             description.append(", full");
         }
         status.warnings().forEach(warning -> description.append(", ").append(warning));

@@ -73,7 +73,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                 open.id(),
                 status.totalBytes(),
                 status.usedBytes(),
-                healthy && status.usableBytes() > 0,
+                healthy && !status.isFull(),
                 healthy,
                 open.diskId(),
                 new DriveView.Space(status.usableBytes(), Math.max(0, status.usedBytes() - status.liveBytes())),
@@ -89,7 +89,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
             // The message begins with the id of the drive, which operators do not need here.
             return status.failure().get().replaceFirst("^drive .*? has failed: ", "");
         }
-        return status.usableBytes() > 0
+        return !status.isFull()
                 ? ""
                 : Stream.concat(Stream.of("the drive is full"), status.warnings().stream())
                         .collect(Collectors.joining("; "));

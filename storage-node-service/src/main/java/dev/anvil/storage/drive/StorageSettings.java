@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
@@ -26,7 +27,8 @@ import org.springframework.util.unit.DataSize;
  * @param directWrites whether large writes bypass the page cache, if the file system supports it
  * @param openShardLimit how long a shard may stay open without a new unit
  * @param compactionRate bytes per second that the compaction of one drive copies
- * @param scrubRate bytes per second that are verified on one drive in the background; 0 disables scrubbing
+ * @param scrubRate bytes per second that are verified on one drive in the background; 0 disables scrubbing, and
+ * without a value the rate grows with the content of the drive
  * @param scrubEvery the pause between two scrubs of a drive
  * @param publicAddress HOST:PORT at which other services reach this node; blank for the address that it listens on
  */
@@ -42,7 +44,7 @@ public record StorageSettings(
         @DefaultValue("1h") Duration openShardLimit,
         @DefaultValue("64MB") DataSize compactionRate,
         @DefaultValue("1s") Duration maintenanceInterval,
-        @DefaultValue("8MB") DataSize scrubRate,
+        @Nullable DataSize scrubRate,
         @DefaultValue("24h") Duration scrubEvery,
         @DefaultValue("") String zone,
         @DefaultValue("") String publicAddress) {
@@ -100,7 +102,9 @@ public record StorageSettings(
 
     ScrubSettings scrub() {
         try {
-            return new ScrubSettings(scrubRate.toBytes(), scrubEvery);
+            return scrubRate == null
+                    ? new ScrubSettings(ScrubSettings.DEFAULTS.bytesPerSecond(), true, scrubEvery)
+                    : new ScrubSettings(scrubRate.toBytes(), scrubEvery);
         } catch (IllegalArgumentException e) {
             throw new InvalidSettingException("anvil.storage", "out of range", String.valueOf(e.getMessage()));
         }

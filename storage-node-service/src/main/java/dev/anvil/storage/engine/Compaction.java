@@ -138,6 +138,7 @@ final class Compaction {
             Optional<Segment> victim = log.all().stream()
                     .filter(segment -> segment != log.active() && !segment.isExhausted() && !segment.isDead())
                     .filter(segment -> !segment.hasPendingDeletions() && !inUse.contains(segment.number()))
+                    .filter(segment -> !segment.isHeld())
                     .filter(tolerance::isExceededBy)
                     .max(Comparator.comparing(Segment::deadRatio));
             victim.ifPresent(log::markStale);

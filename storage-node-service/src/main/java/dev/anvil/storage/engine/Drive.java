@@ -12,9 +12,11 @@ import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.segment.ReadBufferAllocator;
 import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.RecordType;
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -36,6 +38,12 @@ public final class Drive implements AutoCloseable {
     /** The minimum delay before a scrub, so that it does not compete with the reads after a start. */
     private static final Duration MIN_SCRUB_DELAY = Duration.ofSeconds(10);
 
+    /**
+     * How long segments stay {@linkplain Segment#isHeld() held}. By then their shards are repaired, or an operator has
+     * had the time to fix the cause of the read errors and to restart the node.
+     */
+    private static final Duration HOLD_TIME = Duration.ofDays(7);
+
     private final DriveDirectory disk;
     private final SuperblockStore superblocks;
     private final DriveSettings settings;
@@ -54,7 +62,6 @@ public final class Drive implements AutoCloseable {
     private final List<String> warnings;
     private final CorruptShardSet quarantine = new CorruptShardSet();
     private final InstantSource clock;
-    private final ScrubSettings scrubSettings;
     private final Scrub scrub;
     private final DriveIoExecutor threads;
     private final StallDetector syncStall;
@@ -72,6 +79,7 @@ public final class Drive implements AutoCloseable {
     private @Nullable Thread maintainer;
     private @Nullable Thread preparer;
     private @Nullable Thread scrubber;
+    private Instant heldUntil;
     private volatile long usableBytes;
     private volatile long totalBytes;
 
@@ -91,7 +99,6 @@ public final class Drive implements AutoCloseable {
         this.storedSuperblock = superblock;
         this.settings = settings;
         this.clock = clock;
-        this.scrubSettings = scrubSettings;
         health = new DriveHealth(superblock.drive() + " (" + disk + ")");
         threads = new DriveIoExecutor(superblock.drive().toString(), StallDetector.LIMIT);
         syncStall = new StallDetector(clock);
@@ -112,13 +119,14 @@ public final class Drive implements AutoCloseable {
             throw e;
         }
         warnings = recovery.warnings();
+        heldUntil = clock.instant().plus(HOLD_TIME);
         commits = new GroupCommit(log, health, lock, settings.syncEveryBytes());
         RecordAppender appender = new RecordAppender(log, commits, health, disk, settings.reserveBytes());
         openShards = new OpenShards(log, appender, commits, index, settings, clock);
         deletion = new ShardDeleter(log, appender, commits, index, openShards, quarantine);
         records = new RecordReader(index, health, readErrors, quarantine);
         reader = new ShardReader(log, index, health, records);
-        scrub = new Scrub(disk, index, reader, quarantine, scrubSettings, clock);
+        scrub = new Scrub(disk, log, index, reader, quarantine, scrubSettings, clock);
         compaction = new Compaction(
                 log,
                 appender,
@@ -135,8 +143,8 @@ public final class Drive implements AutoCloseable {
         wiper = new Wiper(disk, log, spares, wiped, readErrors, lock, clock, this::pauseAfter);
     }
 
-    /** Opens the drive and starts its threads for syncs, maintenance, file preparation and scrubbing. */
-    public static Drive open(
+    /** Opens a drive whose index may use any amount of memory. */
+    static Drive open(
             DriveDirectory disk,
             Superblock superblock,
             DriveSettings settings,
@@ -144,7 +152,24 @@ public final class Drive implements AutoCloseable {
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
-        Drive drive = new Drive(disk, superblock, settings, scrubSettings, new ShardIndex(), clock, random);
+        return open(disk, superblock, settings, scrubSettings, Long.MAX_VALUE, clock, random);
+    }
+
+    /**
+     * Opens the drive and starts its threads for syncs, maintenance, file preparation and scrubbing.
+     *
+     * @param indexBytes the drive refuses new shards before its index needs more of the heap
+     */
+    public static Drive open(
+            DriveDirectory disk,
+            Superblock superblock,
+            DriveSettings settings,
+            ScrubSettings scrubSettings,
+            long indexBytes,
+            InstantSource clock,
+            RandomGenerator random)
+            throws IOException {
+        Drive drive = new Drive(disk, superblock, settings, scrubSettings, new ShardIndex(indexBytes), clock, random);
         drive.syncer = drive.start("sync", drive::syncLoop);
         drive.maintainer = drive.start("maintenance", drive::maintenanceLoop);
         drive.preparer = drive.start("prepare", drive::prepareLoop);
@@ -378,7 +403,8 @@ public final class Drive implements AutoCloseable {
                 openShards.count(),
                 index.bytes(),
                 log.bytes(),
-                indexFull ? 0 : usableBytes,
+                usableBytes,
+                indexFull,
                 totalBytes,
                 records.corruptions(),
                 quarantine.size(),
@@ -386,7 +412,10 @@ public final class Drive implements AutoCloseable {
                 scrub.finished(),
                 wiper.wipedUntil(),
                 health.failure().map(StorageFailure::message).or(this::stall),
-                indexFull ? withWarning("it has the maximum of " + index.maxShards() + " shards") : warnings);
+                index.isAlmostFull()
+                        ? withWarning(
+                                "its index is " + (indexFull ? "full: " : "almost full: ") + index.describeLimit())
+                        : warnings);
     }
 
     /** A stall is not a failure: nothing was lost, so the drive works again as soon as its disk answers. */
@@ -429,7 +458,7 @@ public final class Drive implements AutoCloseable {
 
     /** A scrubber with its own settings, for tests. */
     Scrub newScrub(ScrubSettings testSettings) {
-        return new Scrub(disk, index, reader, quarantine, testSettings, clock);
+        return new Scrub(disk, log, index, reader, quarantine, testSettings, clock);
     }
 
     /** Scrubs the whole drive once without a rate limit. */
@@ -460,7 +489,7 @@ public final class Drive implements AutoCloseable {
         try {
             maintainSuperblock();
             deleteSparesWhenSpaceIsLow();
-            expireIdleShards();
+            expireIdleShardsAndHolds();
             compaction.dropDeadSegments();
             measureSpace();
             return compaction.compactOne();
@@ -485,10 +514,14 @@ public final class Drive implements AutoCloseable {
         }
     }
 
-    private void expireIdleShards() {
+    private void expireIdleShardsAndHolds() {
         lock.lock();
         try {
             openShards.expireIdle();
+            if (clock.instant().isAfter(heldUntil)) {
+                log.all().forEach(segment -> segment.setHeld(false));
+                heldUntil = Instant.MAX;
+            }
         } finally {
             lock.unlock();
         }
@@ -576,7 +609,7 @@ public final class Drive implements AutoCloseable {
 
     private void scrubLoop() {
         while (!closesWithin(Math.max(MIN_SCRUB_DELAY.toNanos(), scrub.dueIn().toNanos())) && !health.isFailed()) {
-            scrub.run(bytes -> !closesWithin(bytes * TimeUnit.SECONDS.toNanos(1) / scrubSettings.bytesPerSecond()));
+            scrub.run(pause -> !closesWithin(pause.toNanos()));
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param usableBytes this drive's part of the free space above the reserve; 0 if it has the maximum number of shards
  * @param corruptions corrupt records found since the drive was opened
  * @param quarantined corrupt shards that are not deleted yet
+ * @param indexFull whether the index takes no more shards. This is no lack of space, for which history is deleted
  * @param scrubbedBytes bytes verified by the scrubber since the drive was opened
  * @param scrubbed end of the last complete scrub; the epoch if there was none
  * @param wipedUntil shards that were deleted before this time have left the files; the epoch if that is not known yet
@@ -24,6 +25,7 @@ public record DriveStatus(
         long liveBytes,
         long usedBytes,
         long usableBytes,
+        boolean indexFull,
         long totalBytes,
         long corruptions,
         int quarantined,
@@ -34,5 +36,9 @@ public record DriveStatus(
         List<String> warnings) {
     public DriveStatus {
         warnings = List.copyOf(warnings);
+    }
+
+    public boolean isFull() {
+        return usableBytes == 0 || indexFull;
     }
 }

@@ -6,7 +6,6 @@ import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.StorageFailure.ShardNotOpen;
 import dev.anvil.storage.engine.StorageFailure.ShardRefused;
 import dev.anvil.storage.engine.segment.RecordHeader;
-import dev.anvil.storage.engine.segment.RecordLocation;
 import dev.anvil.storage.engine.segment.RecordType;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -122,7 +121,9 @@ final class OpenShards {
     /** Returns the segments with records of open shards, which must not be compacted. */
     Set<Integer> segmentsInUse() {
         Set<Integer> numbers = new HashSet<>();
-        open.values().forEach(shard -> shard.forEach(location -> numbers.add(RecordLocation.segmentOf(location))));
+        open.values()
+                .forEach(shard -> shard.forEach(
+                        location -> numbers.add(log.segmentOf(location).number())));
         return numbers;
     }
 
@@ -150,7 +151,7 @@ final class OpenShards {
             throw new DriveBusy(open.size() + " shards are already being written to this drive");
         }
         if (index.size() + open.size() >= index.maxShards()) {
-            throw new DriveFull("the drive has the maximum of " + index.maxShards() + " shards");
+            throw new DriveFull("the index of the drive is full: " + index.describeLimit());
         }
         OpenShard target = new OpenShard(clock.instant());
         open.put(shard, target);

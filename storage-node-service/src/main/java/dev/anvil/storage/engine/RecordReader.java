@@ -54,7 +54,7 @@ final class RecordReader {
             segment.markDamaged();
             quarantine.add(shard);
         }
-        return new ShardCorrupt(health.drive(), shard, location, what);
+        return new ShardCorrupt(health.drive(), shard, segment.name(), location.offset(), what);
     }
 
     /** Returns false if the record was moved or deleted. It may then have been wiped, which is no damage. */

@@ -33,7 +33,7 @@ final class RecoveredShard {
     }
 
     boolean isSealedIn(Segment segment) {
-        return isSealed() && RecordLocation.segmentOf(seal) == segment.number();
+        return isSealed() && RecordLocation.segmentOf(seal) == segment.key();
     }
 
     /** Returns the records if the shard is sealed and complete. */
@@ -45,6 +45,13 @@ final class RecoveredShard {
         records[sealedUnits] = seal;
         boolean complete = Arrays.stream(records).allMatch(location -> location != 0);
         return complete ? Optional.of(new ShardRecordLocations(length, records)) : Optional.empty();
+    }
+
+    void forEachRecord(LongConsumer action) {
+        forEachUnit(action);
+        if (isSealed()) {
+            action.accept(seal);
+        }
     }
 
     void forEachUnit(LongConsumer action) {

@@ -1,28 +1,45 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
 import dev.anvil.storage.engine.StorageFailure.ShardNotFound;
 import dev.anvil.storage.engine.disk.DriveDirectory;
+import dev.anvil.storage.engine.segment.RecordLocation;
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Reads and verifies every record of every sealed shard, so that damage is found while the other shards of the blob
- * still exist. The order is that of the ids, which contain the creation time: nearly the order on the drive. Corrupt
- * shards are put into {@link CorruptShardSet} by the read itself. Runs on one thread.
+ * still exist. Corrupt shards are put into {@link CorruptShardSet} by the read itself. Runs on one thread.
+ *
+ * <p>The units are read in the order in which they lie in the files, so small and interleaved shards cause no seeks.
+ * The index names them, and not the footers, which may be damaged themselves. Segments that are created during a scrub
+ * are left to the next one, because clients can write faster than it reads; compaction verifies what it copies there.
  */
 final class Scrub {
-    private static final int PAGE = 1_000;
+    /** Each page costs a scan of the whole index, so pages grow with it. */
+    private static final int MAX_PAGES = 500;
+
+    private static final int MIN_PAGE = 2_000;
+
+    /** Each slice may cost a seek, and may delay a request by its own duration. */
+    private static final int SLICES_PER_SECOND = 5;
+
+    /** However slow or busy the disk is, the scrub uses it for a quarter of the time at most. */
+    private static final int MIN_PAUSE_FACTOR = 3;
+
+    /** A slice that seems to take longer indicates a jump of the clock. */
+    private static final long MAX_SLICE_MILLIS = 10_000;
+
     private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
 
     private final DriveDirectory disk;
+    private final SegmentLog log;
     private final ShardIndex index;
     private final ShardReader reader;
     private final CorruptShardSet quarantine;
@@ -32,16 +49,24 @@ final class Scrub {
     private volatile ScrubProgress progress;
     private Instant saved;
     private long bytesSincePause;
-    private boolean stopped;
+    private long sliceBeganMillis;
+    private ByteBuffer buffer = ByteBuffer.allocate(0);
+
+    /** Lets time pass. Returns false if the drive is being closed. */
+    interface Sleeper {
+        boolean sleep(Duration pause);
+    }
 
     Scrub(
             DriveDirectory disk,
+            SegmentLog log,
             ShardIndex index,
             ShardReader reader,
             CorruptShardSet quarantine,
             ScrubSettings settings,
             InstantSource clock) {
         this.disk = disk;
+        this.log = log;
         this.index = index;
         this.reader = reader;
         this.quarantine = quarantine;
@@ -53,43 +78,46 @@ final class Scrub {
 
     /** Returns the time until the next scrub; zero if a scrub was interrupted. */
     Duration dueIn() {
-        if (progress.after().isPresent()) {
+        if (progress.after() != 0) {
             return Duration.ZERO;
         }
         Duration left = Duration.between(clock.instant(), progress.finished().plus(settings.every()));
         return left.isNegative() ? Duration.ZERO : left;
     }
 
-    /** Continues an interrupted scrub, until it is complete or the rate limiter returns false. */
-    void run(Compaction.RateLimiter rateLimiter) {
-        stopped = false;
+    /** Continues an interrupted scrub, until it is complete or the sleeper returns false. */
+    void run(Sleeper sleeper) {
+        if (progress.after() == 0) {
+            progress = new ScrubProgress(0, log.lastNumber(), progress.finished());
+        }
+        sliceBeganMillis = clock.millis();
         try {
-            List<SealedShard> page = index.page(progress.after().orElse(null), PAGE);
-            while (!page.isEmpty() && !stopped) {
-                verify(page, rateLimiter);
-                page = index.page(progress.after().orElse(null), PAGE);
-            }
-            if (!stopped) {
-                progress = new ScrubProgress(Optional.empty(), clock.instant());
-            }
+            int limit = Math.toIntExact(Math.max(MIN_PAGE, index.estimatedUnits() / MAX_PAGES));
+            List<ShardIndex.LocatedUnit> page;
+            do {
+                page = index.unitsAfter(progress.after(), limit);
+                if (!verify(page, sleeper) || !sleeper.sleep(Duration.ZERO)) {
+                    return;
+                }
+            } while (page.size() == limit);
+            progress = new ScrubProgress(0, 0, clock.instant());
         } finally {
             // Also saved if the drive fails. Otherwise the next scrub would fail at the same place.
             save();
         }
     }
 
-    private void verify(List<SealedShard> page, Compaction.RateLimiter rateLimiter) {
-        for (SealedShard shard : page) {
-            if (verify(shard.id(), rateLimiter)) {
-                progress = new ScrubProgress(Optional.of(shard.id()), progress.finished());
-            }
-            if (stopped) {
-                return;
+    /** Returns false if the scrub was stopped. */
+    private boolean verify(List<ShardIndex.LocatedUnit> page, Sleeper sleeper) {
+        long bytesPerSecond = settings.bytesPerSecondFor(log.bytes());
+        for (ShardIndex.LocatedUnit unit : page) {
+            verify(unit);
+            progress = new ScrubProgress(unit.location(), progress.lastSegment(), progress.finished());
+            if (bytesSincePause > bytesPerSecond / SLICES_PER_SECOND && !endSlice(bytesPerSecond, sleeper)) {
+                return false;
             }
         }
-        if (saved.plus(SAVE_EVERY).isBefore(clock.instant())) {
-            save();
-        }
+        return true;
     }
 
     long verifiedBytes() {
@@ -101,43 +129,40 @@ final class Scrub {
         return progress.finished();
     }
 
-    /**
-     * Returns false if the rate limiter stops the scrub before the shard's last unit. The next scrub starts with this
-     * shard.
-     */
-    private boolean verify(ShardId shard, Compaction.RateLimiter rateLimiter) {
+    private void verify(ShardIndex.LocatedUnit unit) {
+        Segment segment = log.find(RecordLocation.segmentOf(unit.location()));
         // Reading damaged places again takes long and has no benefit.
-        if (quarantine.contains(shard)) {
-            return true;
+        if (segment == null || segment.number() > progress.lastSegment() || quarantine.contains(unit.shard())) {
+            return;
         }
+        bytesSincePause += RecordLocation.sizeOf(unit.location());
         try {
-            int units = reader.units(shard);
-            for (int stripe = 0; stripe < units; stripe++) {
-                if (stopped) {
-                    return false;
-                }
-                long bytes = reader.read(shard, stripe, ByteBuffer::allocate)
-                        .buffer()
-                        .remaining();
-                verifiedBytes.add(bytes);
-                stopped = !pauseIfDue(bytes, rateLimiter);
-            }
-            return true;
+            verifiedBytes.add(reader.read(unit.shard(), unit.stripe(), this::bufferOf)
+                    .buffer()
+                    .remaining());
         } catch (ShardNotFound | ShardCorrupt _) {
             // The shard was deleted in the meantime, or it is corrupt and the reader has recorded that.
-            return true;
+            return;
         }
     }
 
-    /** Short sleeps are imprecise on most machines, so several are combined. */
-    private boolean pauseIfDue(long bytes, Compaction.RateLimiter rateLimiter) {
-        bytesSincePause += bytes;
-        if (bytesSincePause < settings.bytesPerSecond() / 20) {
-            return true;
+    private ByteBuffer bufferOf(int size) {
+        if (buffer.capacity() < size) {
+            buffer = ByteBuffer.allocate(size);
         }
-        long slice = bytesSincePause;
+        return buffer.slice(0, size);
+    }
+
+    private boolean endSlice(long bytesPerSecond, Sleeper sleeper) {
+        if (Duration.between(saved, clock.instant()).abs().compareTo(SAVE_EVERY) >= 0) {
+            save();
+        }
+        long spent = Math.clamp(clock.millis() - sliceBeganMillis, 0, MAX_SLICE_MILLIS);
+        long planned = bytesSincePause * 1_000 / bytesPerSecond;
         bytesSincePause = 0;
-        return rateLimiter.pauseAfter(slice);
+        boolean continues = sleeper.sleep(Duration.ofMillis(Math.max(planned - spent, MIN_PAUSE_FACTOR * spent)));
+        sliceBeganMillis = clock.millis();
+        return continues;
     }
 
     private void save() {

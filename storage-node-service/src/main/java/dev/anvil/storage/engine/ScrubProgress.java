@@ -1,6 +1,5 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
 import java.io.IOException;
@@ -10,18 +9,17 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
 
 /**
  * The progress of the scrub, stored on the drive as one line of text. If it is lost or corrupt, the scrub starts from
  * the beginning.
  *
- * @param after the last shard that was verified by the current scrub; empty between scrubs
+ * @param after the packed location of the last unit that the current scrub has verified; 0 between scrubs
+ * @param lastSegment the number of the newest segment at the beginning of the current scrub
  * @param finished when the last complete scrub ended
  */
-record ScrubProgress(Optional<ShardId> after, Instant finished) {
-    static final ScrubProgress NONE = new ScrubProgress(Optional.empty(), Instant.EPOCH);
+record ScrubProgress(long after, int lastSegment, Instant finished) {
+    static final ScrubProgress NONE = new ScrubProgress(0, 0, Instant.EPOCH);
 
     private static final String PREFIX = "scrub-";
     private static final int MAX_SIZE = 256;
@@ -45,10 +43,7 @@ record ScrubProgress(Optional<ShardId> after, Instant finished) {
         List<String> older = names(disk);
         int version = older.isEmpty() ? 1 : Integer.parseInt(older.getFirst().substring(PREFIX.length())) + 1;
         try (DriveFile file = disk.create(PREFIX + String.format("%08d", version))) {
-            file.write(
-                    0,
-                    StandardCharsets.UTF_8.encode(
-                            after.map(shard -> shard.value().toString()).orElse("-") + " " + finished + "\n"));
+            file.write(0, StandardCharsets.UTF_8.encode(after + "/" + lastSegment + " " + finished + "\n"));
             file.sync();
         }
         for (String name : older) {
@@ -62,9 +57,12 @@ record ScrubProgress(Optional<ShardId> after, Instant finished) {
         if (fields.length < 2 || !text.endsWith("\n")) {
             return NONE;
         }
-        Optional<ShardId> after =
-                fields[0].equals("-") ? Optional.empty() : Optional.of(new ShardId(UUID.fromString(fields[0])));
-        return new ScrubProgress(after, Instant.parse(fields[1]));
+        Instant finished = Instant.parse(fields[1]);
+        String[] position = fields[0].split("/", 2);
+        // Earlier releases stored the id of a shard instead. Their interrupted scrub begins again.
+        return position.length < 2
+                ? new ScrubProgress(0, 0, finished)
+                : new ScrubProgress(Long.parseLong(position[0]), Integer.parseInt(position[1]), finished);
     }
 
     private static List<String> names(DriveDirectory disk) throws IOException {

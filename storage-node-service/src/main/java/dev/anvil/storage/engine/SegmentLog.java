@@ -38,7 +38,12 @@ final class SegmentLog {
     private final DriveSettings settings;
     private final RandomGenerator random;
     private final PreallocatedSegmentPool spares;
+
+    /** The segments by their keys. */
     private final ConcurrentMap<Integer, Segment> segments = new ConcurrentHashMap<>();
+
+    /** The keys of all files, including those that are unreadable or are being removed. */
+    private final Set<Integer> usedKeys = new HashSet<>();
 
     private final Set<Segment> stale = new HashSet<>();
 
@@ -48,7 +53,7 @@ final class SegmentLog {
     /** What the current pass still has to overwrite. Only the thread that wipes and drops segments uses it. */
     private final SequencedMap<Segment, DeadRanges> rangesToWipe = new LinkedHashMap<>();
 
-    private int lastNumber;
+    private volatile int lastNumber;
     private boolean activeFileWasUsed;
     private @Nullable Segment active;
     private SegmentFooter footer = new SegmentFooter();
@@ -70,8 +75,19 @@ final class SegmentLog {
 
     /** Adds a full segment that was found at start. */
     void adopt(Segment segment) {
-        segments.put(segment.number(), segment);
-        reserveNumber(segment.number());
+        segments.put(segment.key(), segment);
+    }
+
+    /** Notes a file that was found at start, whether it is readable or not. */
+    void reserveFile(int number) throws IOException {
+        if (!usedKeys.add(Segment.keyOf(number))) {
+            throw new IOException(Segment.nameOf(number) + " was deleted long ago and has been put back: remove it");
+        }
+        reserveNumber(number);
+    }
+
+    int lastNumber() {
+        return lastNumber;
     }
 
     /** Excludes a number from being used again, because a file with that name exists or existed. */
@@ -80,8 +96,8 @@ final class SegmentLog {
     }
 
     @Nullable
-    Segment find(int number) {
-        return segments.get(number);
+    Segment find(int key) {
+        return segments.get(key);
     }
 
     Collection<Segment> all() {
@@ -166,7 +182,7 @@ final class SegmentLog {
         segment.file().write(position, buffers);
         segment.endAt(position + size);
         footer.add(SegmentEntry.of(header, position));
-        return new RecordLocation(segment.number(), position, size);
+        return new RecordLocation(segment.key(), position, size);
     }
 
     /** Completes the active segment; the next append starts another one. */
@@ -198,7 +214,7 @@ final class SegmentLog {
      * released it.
      */
     void drop(Segment segment) throws IOException {
-        segments.remove(segment.number());
+        segments.remove(segment.key());
         boolean unread = segment.closeUnlessRead();
         // As a spare file, the segment would escape the current pass.
         boolean mustBeWiped = rangesToWipe.remove(segment) != null;
@@ -212,6 +228,7 @@ final class SegmentLog {
 
     /** Called with the lock after the file is removed. No deletion record has to be kept for this segment any more. */
     void forget(Segment segment) {
+        usedKeys.remove(segment.key());
         stale.remove(segment);
         deadRanges.remove(segment);
         segments.values().forEach(other -> other.segmentsWithDeletedShards().remove(segment.number()));
@@ -248,13 +265,17 @@ final class SegmentLog {
     /** Creates a segment and makes it durable with its header before the first record is written. */
     private Segment begin(int firstRecordSize) throws IOException {
         int number = lastNumber + 1;
-        if (number > RecordLocation.MAX_SEGMENT) {
-            throw new IOException("this drive has no segment numbers left: drain it and create it again");
+        while (number <= Segment.MAX_NUMBER && usedKeys.contains(Segment.keyOf(number))) {
+            number++;
+        }
+        if (number > Segment.MAX_NUMBER) {
+            throw new IOException("this drive has no segment numbers left: replace it with an empty one");
         }
         long salt = random.nextLong();
         DriveFile file = newFile(Segment.nameOf(number), segmentHeader(number).encode(salt, 0), firstRecordSize);
         Segment segment = new Segment(number, salt, file, RecordHeader.SIZE);
-        segments.put(number, segment);
+        segments.put(segment.key(), segment);
+        usedKeys.add(segment.key());
         lastNumber = number;
         footer = new SegmentFooter();
         return segment;

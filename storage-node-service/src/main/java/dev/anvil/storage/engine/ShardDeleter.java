@@ -2,7 +2,6 @@ package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.segment.RecordHeader;
-import dev.anvil.storage.engine.segment.RecordLocation;
 import dev.anvil.storage.engine.segment.RecordType;
 import dev.anvil.storage.engine.segment.Segment;
 import java.util.ArrayList;
@@ -93,7 +92,7 @@ final class ShardDeleter {
         index.remove(tombstone.shard)
                 .ifPresent(records -> records.forEach(location -> {
                     log.countDead(location);
-                    segment.addSegmentWithDeletedShards(RecordLocation.segmentOf(location));
+                    segment.addSegmentWithDeletedShards(log.segmentOf(location).number());
                 }));
         // A compaction may have left copies of the record there, or be about to do so.
         log.staleSegments().forEach(stale -> segment.addSegmentWithDeletedShards(stale.number()));

@@ -1,5 +1,7 @@
 package dev.anvil.storage.engine;
 
+import static org.assertj.core.api.Assertions.entry;
+
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.segment.RecordLocation;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,13 +28,19 @@ final class ShardIndex {
     /** The largest table that fits in an array. */
     private static final int MAX_BITS = 28;
 
+    /** The header of an array, and the reference to it. */
+    private static final int SPAN_OVERHEAD_BYTES = 24;
+
+    /** Adding a record to a page takes about as long as scanning this many slots. */
+    private static final int INSERTION_COST = 32;
+
     private static final int SLOTS_PER_SCAN_STEP = 1 << 16;
     private static final long SCAN_PAUSE_NANOS = 50_000;
     private static final Comparator<SealedShard> BY_ID = Comparator.<SealedShard, Long>comparing(
                     shard -> shard.id().value().getMostSignificantBits(), Long::compareUnsigned)
             .thenComparing(shard -> shard.id().value().getLeastSignificantBits(), Long::compareUnsigned);
 
-    private final int maxBits;
+    private final long maxHeapBytes;
     private final int slotsPerScanStep;
     private final Runnable scanPause;
 
@@ -42,21 +51,22 @@ final class ShardIndex {
 
     private long[] @Nullable [] spans = new long[16][];
     private int spansUsed;
+    private long spanBytes;
     private final ArrayList<Integer> freeSpans = new ArrayList<>();
 
     ShardIndex() {
-        this(MAX_BITS);
+        this(Long.MAX_VALUE);
     }
 
-    /** @param maxBits the binary logarithm of the number of slots to which the table grows */
-    ShardIndex(int maxBits) {
+    /** @param maxHeapBytes the memory within which the index has room for new shards */
+    ShardIndex(long maxHeapBytes) {
         // Without a pause, the scanning thread would often take the monitor again before a waiting thread wakes up.
-        this(maxBits, SLOTS_PER_SCAN_STEP, () -> LockSupport.parkNanos(SCAN_PAUSE_NANOS));
+        this(maxHeapBytes, SLOTS_PER_SCAN_STEP, () -> LockSupport.parkNanos(SCAN_PAUSE_NANOS));
     }
 
     /** @param scanPause runs between two steps of a scan, while other threads can use the index */
-    ShardIndex(int maxBits, int slotsPerScanStep, Runnable scanPause) {
-        this.maxBits = maxBits;
+    ShardIndex(long maxHeapBytes, int slotsPerScanStep, Runnable scanPause) {
+        this.maxHeapBytes = maxHeapBytes;
         this.slotsPerScanStep = slotsPerScanStep;
         this.scanPause = scanPause;
     }
@@ -69,8 +79,34 @@ final class ShardIndex {
      * The number of shards from which the drive refuses new ones. The index accepts more, so that shards that are
      * already durable can always be found.
      */
-    int maxShards() {
-        return maxCount(maxBits);
+    synchronized int maxShards() {
+        return maxShardsBeside(spanBytes);
+    }
+
+    /** Returns whether the index would be full with a quarter more shards of the same sizes. */
+    synchronized boolean isAlmostFull() {
+        return count + count / 4 >= maxShardsBeside(spanBytes + spanBytes / 4);
+    }
+
+    /** Tells an operator what limits the index, and what helps. */
+    String describeLimit() {
+        return maxShards() == maxCount(MAX_BITS)
+                ? "a drive can have " + maxCount(MAX_BITS) + " shards; add drives"
+                : "it may use " + Math.ceilDiv(maxHeapBytes, 1 << 20) + " MiB of the heap; double -Xmx of the node";
+    }
+
+    private int maxShardsBeside(long otherBytes) {
+        long slots = Math.clamp((maxHeapBytes - otherBytes) / (LONGS_PER_SLOT * Long.BYTES), 1, 1 << MAX_BITS);
+        return maxCount(Long.numberOfTrailingZeros(Long.highestOneBit(slots)));
+    }
+
+    private static long bytesOf(long[] span) {
+        return SPAN_OVERHEAD_BYTES + (long) Long.BYTES * span.length;
+    }
+
+    /** Returns an upper limit of the number of units. */
+    synchronized long estimatedUnits() {
+        return count + spanBytes / Long.BYTES;
     }
 
     private static int maxCount(int bits) {
@@ -92,7 +128,7 @@ final class ShardIndex {
 
     /** Adds a shard that is not in the index. */
     synchronized void add(ShardId shard, ShardRecordLocations records) {
-        if (count >= maxCount(bits) && bits < maxBits) {
+        if (count >= maxCount(bits) && bits < MAX_BITS) {
             grow();
         }
         if (count + 1 == 1 << bits) {
@@ -114,6 +150,7 @@ final class ShardIndex {
         if (records.isPresent()) {
             if (location < 0) {
                 spans[(int) ~location] = null;
+                spanBytes -= bytesOf(records.get().packed());
                 freeSpans.add((int) ~location);
             }
             closeGapAt(slot);
@@ -146,13 +183,54 @@ final class ShardIndex {
      */
     List<SealedShard> page(@Nullable ShardId after, int limit) {
         PriorityQueue<SealedShard> smallest = new PriorityQueue<>(BY_ID.reversed());
-        Scan scan = new Scan();
-        while (!advance(scan, after, smallest, limit)) {
-            scanPause.run();
-        }
+        scan(smallest::clear, slot -> {
+            if (isCandidate(slot, after, smallest, limit)) {
+                if (smallest.size() == limit) {
+                    smallest.remove();
+                }
+                smallest.add(new SealedShard(shardAt(slot), table[slot * LONGS_PER_SLOT + LENGTH]));
+            }
+            return 1;
+        });
         List<SealedShard> page = new ArrayList<>(smallest);
         page.sort(BY_ID);
         return page;
+    }
+
+    /** A unit of a shard with its packed {@link RecordLocation}. */
+    record LocatedUnit(ShardId shard, int stripe, long location) {}
+
+    /** Returns the next units in the order of their locations. Scans all slots, like {@link #page}. */
+    List<LocatedUnit> unitsAfter(long after, int limit) {
+        Comparator<LocatedUnit> byLocation = Comparator.comparingLong(LocatedUnit::location);
+        PriorityQueue<LocatedUnit> first = new PriorityQueue<>(byLocation.reversed());
+        scan(first::clear, slot -> {
+            long entry = locationAt(slot);
+            long[] span = entry < 0 ? spans[(int) ~entry] : null;
+            int units = span == null ? 1 : span.length - 1;
+            int cost = units;
+            for (int stripe = 0; stripe < units; stripe++) {
+                long location = span == null ? entry : span[stripe];
+                if (location > after
+                        && (first.size() < limit || location < first.element().location())) {
+                    if (first.size() == limit) {
+                        first.remove();
+                    }
+                    first.add(new LocatedUnit(shardAt(slot), stripe, location));
+                    cost += INSERTION_COST;
+                }
+            }
+            return cost;
+        });
+        return first.stream().sorted(byLocation).toList();
+    }
+
+    /** @param visit receives each occupied slot, and returns its work as a number of slots */
+    private void scan(Runnable begin, IntUnaryOperator visit) {
+        Scan scan = new Scan();
+        while (!advance(scan, begin, visit)) {
+            scanPause.run();
+        }
     }
 
     /**
@@ -166,29 +244,23 @@ final class ShardIndex {
     }
 
     /** Scans the next slots. Returns whether the scan is complete. */
-    private synchronized boolean advance(
-            Scan scan, @Nullable ShardId after, PriorityQueue<SealedShard> smallest, int limit) {
+    private synchronized boolean advance(Scan scan, Runnable begin, IntUnaryOperator visit) {
         if (scan.bits != bits) {
             // The scan begins, or begins again because the table has grown and all shards have moved.
             scan.bits = bits;
             scan.start = firstEmptySlot();
             scan.scanned = 0;
-            smallest.clear();
+            begin.run();
         }
         int slots = 1 << bits;
-        int pauseFrom = scan.scanned + slotsPerScanStep;
+        long work = 0;
         while (scan.scanned < slots) {
             int slot = (scan.start + scan.scanned) & (slots - 1);
-            if (locationAt(slot) == 0) {
-                if (scan.scanned >= pauseFrom) {
-                    return false;
-                }
-            } else if (isCandidate(slot, after, smallest, limit)) {
-                if (smallest.size() == limit) {
-                    smallest.remove();
-                }
-                smallest.add(new SealedShard(shardAt(slot), table[slot * LONGS_PER_SLOT + LENGTH]));
+            boolean empty = locationAt(slot) == 0;
+            if (empty && work >= slotsPerScanStep) {
+                return false;
             }
+            work += empty ? 1 : visit.applyAsInt(slot);
             scan.scanned++;
         }
         return true;
@@ -230,6 +302,7 @@ final class ShardIndex {
     }
 
     private long addSpan(long[] span) {
+        spanBytes += bytesOf(span);
         if (!freeSpans.isEmpty()) {
             int free = freeSpans.removeLast();
             spans[free] = span;
@@ -272,8 +345,8 @@ final class ShardIndex {
 
     private void grow() {
         long[] old = table;
+        table = new long[2 * old.length];
         bits++;
-        table = new long[LONGS_PER_SLOT << bits];
         for (int at = 0; at < old.length; at += LONGS_PER_SLOT) {
             if (old[at + LOCATION] != 0) {
                 ShardId shard = new ShardId(new UUID(old[at], old[at + 1]));

@@ -75,6 +75,7 @@ final class ShardIndexRecovery {
                 .sorted(Comparator.reverseOrder())
                 .toList();
         for (int number : numbers) {
+            log.reserveFile(number);
             read(number, number == numbers.getFirst());
         }
         Set<ShardId> incomplete = new HashSet<>();
@@ -85,7 +86,9 @@ final class ShardIndexRecovery {
                 return;
             }
             // A shard may be complete again when the disk can read all of its records.
-            if (!hasUnreadableRecords) {
+            if (hasUnreadableRecords) {
+                parts.forEachRecord(location -> log.segmentOf(location).setHeld(true));
+            } else {
                 parts.forEachUnit(log::addDeadRecord);
             }
             if (parts.isSealed()) {
@@ -131,7 +134,6 @@ final class ShardIndexRecovery {
         }
         if (segment.isEmpty()) {
             file.close();
-            log.reserveNumber(number);
             return;
         }
         // From here on, the log closes the file.
@@ -240,6 +242,7 @@ final class ShardIndexRecovery {
             // The file is not truncated at unreadable places, because they may be readable later.
             warnings.add(segment.name() + " has unreadable areas");
             hasUnreadableRecords = true;
+            segment.setHeld(true);
             segment.markDamaged();
         } else if (isLast) {
             // There is no data behind the last record.

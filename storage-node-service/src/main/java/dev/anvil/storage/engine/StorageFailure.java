@@ -1,7 +1,6 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
-import dev.anvil.storage.engine.segment.RecordLocation;
 
 /** The reasons why a drive cannot do what was requested. A sealed hierarchy, so that callers can switch over it. */
 public abstract sealed class StorageFailure extends RuntimeException {
@@ -27,9 +26,9 @@ public abstract sealed class StorageFailure extends RuntimeException {
 
     /** The stored bytes differ from those that were written. */
     public static final class ShardCorrupt extends StorageFailure {
-        ShardCorrupt(String drive, ShardId shard, RecordLocation where, String what) {
-            super("shard " + shard + " is corrupt on drive " + drive + " in segment " + where.segment() + " at offset "
-                    + where.offset() + ": " + what);
+        ShardCorrupt(String drive, ShardId shard, String file, long offset, String what) {
+            super("shard " + shard + " is corrupt on drive " + drive + " in " + file + " at offset " + offset + ": "
+                    + what);
         }
     }
 

@@ -16,7 +16,7 @@ final class WipeCheckpoint {
     WipeCheckpoint(DriveDirectory disk) throws IOException {
         this.disk = disk;
         segment = disk.list().stream()
-                .filter(name -> name.startsWith(PREFIX) && name.matches(PREFIX + "[1-9]\\d{0,7}"))
+                .filter(name -> name.startsWith(PREFIX) && name.matches(PREFIX + "([1-9]\\d{0,8}|1\\d{9})"))
                 .mapToInt(name -> Integer.parseInt(name.substring(PREFIX.length())))
                 .max()
                 .orElse(0);

@@ -9,6 +9,7 @@ import dev.anvil.storage.engine.segment.DeadRanges.Range;
 import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -121,6 +122,10 @@ final class Wiper {
     private boolean wipe(Segment segment, List<Range> ranges) {
         // The segment's own file may have been opened for sequential writes only.
         try (DriveFile file = disk.open(segment.name())) {
+            if (!isFileOf(segment, file)) {
+                leaveToCompaction(segment, ranges);
+                return true;
+            }
             for (Range range : ranges) {
                 ZeroFiller.write(Math.max(FIRST_PAYLOAD, range.from()), range.upTo(), file::write);
                 if (!rateLimiter.pauseAfter(cost(range))) {
@@ -137,6 +142,18 @@ final class Wiper {
             errors.add(segment.name(), ranges.getFirst().from(), e);
         }
         return rateLimiter.pauseAfter(SYNC_COST);
+    }
+
+    /** The name may lead to another file by now, for example if another drive was mounted in the folder. */
+    private static boolean isFileOf(Segment segment, DriveFile file) throws IOException {
+        for (long position = 0; position < FIRST_PAYLOAD; position += RecordHeader.SIZE) {
+            ByteBuffer header = ByteBuffer.allocate(RecordHeader.SIZE);
+            file.read(position, header);
+            if (RecordHeader.decode(header.flip(), segment.salt(), position) != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Lets compaction delete the file. If it still exists in the next pass, that tries again. */

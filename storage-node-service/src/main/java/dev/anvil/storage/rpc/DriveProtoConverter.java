@@ -38,6 +38,6 @@ final class DriveProtoConverter {
         if (status.failure().isPresent()) {
             return DriveState.DRIVE_STATE_FAILED;
         }
-        return status.usableBytes() == 0 ? DriveState.DRIVE_STATE_FULL : DriveState.DRIVE_STATE_UP;
+        return status.isFull() ? DriveState.DRIVE_STATE_FULL : DriveState.DRIVE_STATE_UP;
     }
 }

@@ -329,7 +329,7 @@ class DriveTest {
         assertThatThrownBy(() -> drive.read(shard.id(), 0))
                 .isInstanceOf(ShardCorrupt.class)
                 .hasMessageContaining(superblock.drive().toString())
-                .hasMessageContaining("segment 1 at offset 64");
+                .hasMessageContaining("segment-00000001.log at offset 64");
         assertThat(drive.status().corruptions()).isEqualTo(1);
     }
 
@@ -513,13 +513,16 @@ class DriveTest {
             stored.add(sealed(1));
         }
 
-        drive = Drive.openWithoutThreads(disk, superblock, SETTINGS, new ShardIndex(10), () -> now, random);
+        drive = Drive.openWithoutThreads(disk, superblock, SETTINGS, new ShardIndex(32L * slots), () -> now, random);
 
         stored.forEach(this::assertReadable);
-        assertThatThrownBy(() -> sealed(1)).isInstanceOf(DriveFull.class).hasMessageContaining("768 shards");
+        assertThatThrownBy(() -> sealed(1)).isInstanceOf(DriveFull.class).hasMessageContaining("double -Xmx");
         assertThat(drive.status().failure()).isEmpty();
-        assertThat(drive.status().usableBytes()).isZero();
-        assertThat(drive.status().warnings()).singleElement().asString().contains("768 shards");
+        assertThat(drive.status().isFull()).isTrue();
+        assertThat(drive.status().usableBytes())
+                .as("free space, without which history is deleted")
+                .isPositive();
+        assertThat(drive.status().warnings()).singleElement().asString().contains("index is full");
 
         delete(stored.stream().limit(slots / 8 + 1).map(Shard::id).toArray(ShardId[]::new));
         assertReadable(sealed(1));

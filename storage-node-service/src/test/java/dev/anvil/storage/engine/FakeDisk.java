@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ final class FakeDisk implements DriveDirectory {
     private final SharedFileSystemSpace space = new SharedFileSystemSpace();
     private double failureRate;
     private volatile Runnable afterListing = () -> {};
+    private LongConsumer onRead = _ -> {};
     private Runnable afterWrite = () -> {};
     private volatile Runnable beforeSizeQuery = () -> {};
     private long writtenBytes;
@@ -75,6 +77,11 @@ final class FakeDisk implements DriveDirectory {
     /** Lets this many more files be opened for reading; the next attempt fails. */
     void failAfterOpens(int count) {
         opensUntilFailure = count;
+    }
+
+    /** The action receives the position of each read. */
+    void onRead(LongConsumer action) {
+        onRead = action;
     }
 
     int openFiles() {
@@ -445,6 +452,7 @@ final class FakeDisk implements DriveDirectory {
         @Override
         public synchronized void read(long position, ByteBuffer buffer) throws IOException {
             disk.maybeFail("read");
+            disk.onRead.accept(position);
             long end = position + buffer.remaining();
             if (badSectors.stream().anyMatch(bad -> bad * SECTOR < end && (bad + 1) * SECTOR > position)) {
                 throw new IOException("Input/output error");

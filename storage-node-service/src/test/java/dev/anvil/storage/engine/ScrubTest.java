@@ -2,38 +2,112 @@ package dev.anvil.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.storage.engine.disk.DriveFile;
+import dev.anvil.testkit.Seed;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScrubTest {
-    private static final int UNIT = 10_000;
+    /** With its header, a unit has 4 KiB. */
+    private static final int UNIT = 4_032;
+
+    private static final ScrubSettings ONE_UNIT_A_SECOND = new ScrubSettings(4_096, Duration.ofHours(1));
 
     private final DriveOnFakeDisk fixture;
 
     ScrubTest() throws IOException {
-        fixture = new DriveOnFakeDisk(DriveSettings.DEFAULTS);
+        fixture = new DriveOnFakeDisk(new DriveSettings(
+                64 << 10, 0, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofSeconds(1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 20, 40})
+    void defaultRateCoversADriveInTwoWeeks(long terabytes) {
+        long bytes = terabytes * 1_000_000_000_000L;
+        Duration pass = Duration.ofSeconds(bytes / ScrubSettings.DEFAULTS.bytesPerSecondFor(bytes));
+        assertThat(pass.plus(ScrubSettings.DEFAULTS.every())).isLessThan(Duration.ofDays(14));
+        assertThat(ONE_UNIT_A_SECOND.bytesPerSecondFor(bytes)).isEqualTo(4_096);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 4", "200, 4", "500, 8"})
+    void scrubKeepsItsRateUnlessThatTakesMoreThanAQuarterOfTheTime(long millisPerRead, long seconds) {
+        fixture.sealed(UNIT, UNIT, UNIT, UNIT);
+        Scrub scrub = fixture.drive.newScrub(ONE_UNIT_A_SECOND);
+        fixture.disk.onRead(_ -> fixture.now = fixture.now.plusMillis(millisPerRead));
+        Instant began = fixture.now;
+
+        scrub.run(pause -> {
+            fixture.now = fixture.now.plus(pause);
+            return true;
+        });
+
+        assertThat(scrub.finished()).isEqualTo(began.plusSeconds(seconds));
     }
 
     @Test
-    void scrubKeepsItsPaceWithinLongShards() {
-        fixture.sealed(1);
-        fixture.sealed(UNIT, UNIT, UNIT, UNIT, UNIT, UNIT);
-        Scrub scrub = fixture.drive.newScrub(new ScrubSettings(UNIT, Duration.ofHours(1)));
-        List<Long> slices = new ArrayList<>();
-        scrub.run(bytes -> {
-            slices.add(bytes);
-            return slices.size() < 3;
+    void smallShardsAreReadInTheOrderOfTheFiles() {
+        Shards shards = new Shards(Seed.random());
+        for (Shards.Shard shard :
+                Stream.generate(() -> shards.shard(1)).limit(2_500).toList().reversed()) {
+            var _ = Shards.write(fixture.drive, shard, false);
+            fixture.drive.commit();
+        }
+        List<Long> positions = new ArrayList<>();
+        fixture.disk.onRead(positions::add);
+
+        fixture.drive.scrub();
+
+        assertThat(positions).hasSize(2_500);
+        assertThat(IntStream.range(1, positions.size()).filter(i -> positions.get(i) < positions.get(i - 1)))
+                .hasSizeLessThan(fixture.disk.list().size());
+    }
+
+    @Test
+    void progressWithinALongShardIsStoredEveryMinute() {
+        fixture.sealed(UNIT, UNIT, UNIT, UNIT);
+        Set<Long> stored = new HashSet<>();
+
+        fixture.drive.newScrub(ONE_UNIT_A_SECOND).run(_ -> {
+            stored.add(ScrubProgress.readFrom(fixture.disk).after());
+            fixture.now = fixture.now.plusSeconds(60);
+            return true;
         });
-        assertThat(slices).allSatisfy(bytes -> assertThat(bytes).isLessThanOrEqualTo(UNIT + 1));
-        assertThat(scrub.verifiedBytes()).isEqualTo(1 + 3 * UNIT);
+
+        assertThat(stored).hasSize(4);
+    }
+
+    @Test
+    void scrubContinuesAfterARestartAndLeavesNewSegmentsToTheNext() throws IOException {
+        fixture.sealed(UNIT, UNIT, UNIT, UNIT);
+        fixture.drive.newScrub(ONE_UNIT_A_SECOND).run(_ -> false);
+        fixture.restart();
+        fixture.sealed(UNIT, UNIT);
+        Scrub scrub = fixture.drive.newScrub(ONE_UNIT_A_SECOND);
 
         scrub.run(_ -> true);
-        assertThat(scrub.verifiedBytes())
-                .as("the long shard is verified from its beginning")
-                .isEqualTo(1 + 3 * UNIT + 6 * UNIT);
-        assertThat(scrub.finished()).isEqualTo(fixture.now);
+        assertThat(scrub.verifiedBytes()).isEqualTo(3 * UNIT);
+        scrub.run(_ -> true);
+        assertThat(scrub.verifiedBytes()).isEqualTo((3 + 6) * UNIT);
+    }
+
+    @Test
+    void progressOfAnEarlierReleaseKeepsTheTimeOfTheLastScrub() throws IOException {
+        try (DriveFile file = fixture.disk.create("scrub-00000001")) {
+            file.write(0, StandardCharsets.UTF_8.encode(fixture.sealed(1).id().value() + " " + fixture.now + "\n"));
+        }
+        assertThat(ScrubProgress.readFrom(fixture.disk)).isEqualTo(new ScrubProgress(0, 0, fixture.now));
     }
 }

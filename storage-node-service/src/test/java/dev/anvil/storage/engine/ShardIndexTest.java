@@ -57,6 +57,30 @@ class ShardIndexTest {
         assertThat(paged(index)).as("seed %s", seed).isEqualTo(List.copyOf(expected.keySet()));
     }
 
+    @Test
+    void limitIsThatOfTheMemoryOrOfTheLargestArray() {
+        assertThat(new ShardIndex().maxShards()).isEqualTo(201_326_592);
+        assertThat(new ShardIndex(63 << 20).maxShards()).isEqualTo(786_432);
+    }
+
+    @Test
+    void unitsOfLargeShardsCountAndTheWarningComesFirst() {
+        Shards shards = new Shards(Seed.random());
+        ShardIndex index = new ShardIndex(1 << 20);
+        ShardRecordLocations large = new ShardRecordLocations(1, new long[1_021]);
+        while (!index.isAlmostFull()) {
+            index.add(shards.id(), large);
+        }
+        assertThat(index.size()).isEqualTo(102);
+        while (index.size() < index.maxShards()) {
+            index.add(shards.id(), large);
+        }
+        assertThat(index.size()).isEqualTo(128);
+
+        index.remove(index.page(null, 1).getFirst().id());
+        assertThat(index.size()).isLessThan(index.maxShards());
+    }
+
     /** A scan of millions of shards must not block reads and writes until it ends. */
     @Test
     void indexMayChangeDuringAListing() {
@@ -65,7 +89,7 @@ class ShardIndexTest {
         List<ShardId> changing = new ArrayList<>();
         AtomicReference<Runnable> change = new AtomicReference<>(() -> {});
         ShardIndex index = new ShardIndex(
-                20, 256, () -> Objects.requireNonNull(change.get()).run());
+                Long.MAX_VALUE, 256, () -> Objects.requireNonNull(change.get()).run());
         TreeSet<ShardId> kept = new TreeSet<>();
         for (int i = 0; i < 6_000; i++) {
             ShardId id = shards.id();

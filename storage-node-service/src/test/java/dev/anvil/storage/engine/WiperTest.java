@@ -18,11 +18,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WiperTest {
     private static final DriveSettings SETTINGS = new DriveSettings(
@@ -172,6 +175,39 @@ class WiperTest {
         on.restart();
 
         on.assertReadable(List.of(withoutFirstUnit, withoutSeal));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, true", "8, false"})
+    void compactionKeepsAShardThatWasPartlyUnreadableAtTheStartForAWeek(int days, boolean kept) throws IOException {
+        List<Shard> others = fill(14);
+        Shard inTwoSegments = on.sealed(4_000, 4_000, 4_000);
+        on.delete(others);
+        on.disk.damageSector(Segment.nameOf(2), 4_096 + 2_000);
+        on.restart();
+        on.now = on.now.plus(Duration.ofDays(days));
+        on.drive.maintain();
+        on.drive.maintain();
+
+        assertThat(on.disk.list().contains(Segment.nameOf(1))).isEqualTo(kept);
+        if (kept) {
+            on.disk.healSectors(Segment.nameOf(2));
+            on.restart();
+            on.assertReadable(List.of(inTwoSegments));
+        }
+    }
+
+    @Test
+    void otherFileWithTheNameOfASegmentIsNotOverwritten() throws IOException {
+        on.delete(List.of(fill(40).get(5)));
+        on.disk.rename(Segment.nameOf(1), "moved");
+        on.disk.rename(Segment.nameOf(2), Segment.nameOf(1));
+        byte[] before = on.disk.content(Segment.nameOf(1));
+
+        pass();
+
+        assertThat(Arrays.mismatch(on.disk.content(Segment.nameOf(1)), before)).isNegative();
+        assertThat(on.drive.status().wipedUntil()).isBefore(on.now);
     }
 
     @Test

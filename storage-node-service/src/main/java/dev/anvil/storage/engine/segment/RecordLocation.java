@@ -1,9 +1,8 @@
 package dev.anvil.storage.engine.segment;
 
 /**
- * The location of a record, packed into one long because the index stores one per shard and per unit: segment number
- * (24 bits), offset and size in units of 64 bytes (24 and 15 bits). Sixteen million segments are enough to write 1 PB
- * even with the smallest usual segment size of 64 MiB.
+ * The location of a record, packed into one long because the index stores one per shard and per unit: the
+ * {@linkplain Segment#key() key} of its segment (24 bits), offset and size in units of 64 bytes (24 and 15 bits).
  */
 public record RecordLocation(int segment, long offset, int size) {
     static final int ALIGNMENT = 64;

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * is removed after the last of them has released it.
  */
 public final class Segment {
+    /** Numbers are never used again. With segments of 64 MiB, they last until 127 PB have been written to a drive. */
+    public static final int MAX_NUMBER = 1_900_000_000;
+
     private static final String PREFIX = "segment-";
     private static final String SUFFIX = ".log";
 
@@ -29,6 +32,7 @@ public final class Segment {
     private int pendingDeletions;
     private boolean stale;
     private boolean exhausted;
+    private boolean held;
     private volatile boolean damaged;
 
     /**
@@ -53,11 +57,20 @@ public final class Segment {
             return -1;
         }
         String digits = name.substring(PREFIX.length(), name.length() - SUFFIX.length());
-        return digits.matches("\\d{8}") ? Integer.parseInt(digits) : -1;
+        return digits.matches("\\d{8}|[1-9]\\d{8}|1\\d{9}") ? Integer.parseInt(digits) : -1;
     }
 
     public int number() {
         return number;
+    }
+
+    /** Identifies the segment in memory, in fewer bits than its number. No two files of a drive have the same key. */
+    public int key() {
+        return keyOf(number);
+    }
+
+    public static int keyOf(int number) {
+        return (number - 1) % RecordLocation.MAX_SEGMENT + 1;
     }
 
     public String name() {
@@ -130,7 +143,19 @@ public final class Segment {
 
     /** Returns whether nothing in this segment is needed any more. */
     public boolean isDead() {
-        return liveBytes == 0 && pendingDeletions == 0 && segmentsWithDeletedShards.isEmpty();
+        return !held && liveBytes == 0 && pendingDeletions == 0 && segmentsWithDeletedShards.isEmpty();
+    }
+
+    /**
+     * Returns whether the segment may have records of a shard that is not in the index only because the disk could not
+     * read all of it at the start. Such a segment is neither compacted nor dropped.
+     */
+    public boolean isHeld() {
+        return held;
+    }
+
+    public void setHeld(boolean held) {
+        this.held = held;
     }
 
     /**

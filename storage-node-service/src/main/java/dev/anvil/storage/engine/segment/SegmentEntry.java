@@ -30,6 +30,6 @@ public record SegmentEntry(RecordType type, long idHigh, long idLow, int number,
     }
 
     public RecordLocation locationIn(Segment segment) {
-        return new RecordLocation(segment.number(), offset, recordSize());
+        return new RecordLocation(segment.key(), offset, recordSize());
     }
 }
