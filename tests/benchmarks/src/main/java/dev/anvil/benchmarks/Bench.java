@@ -1,6 +1,7 @@
 package dev.anvil.benchmarks;
 
 import dev.anvil.benchmarks.s3.CompareStoresCommand;
+import dev.anvil.benchmarks.s3.RepairBenchmarkCommand;
 import dev.anvil.benchmarks.s3.S3BenchmarkCommand;
 import java.io.IOException;
 import picocli.CommandLine;
@@ -11,8 +12,8 @@ import picocli.CommandLine.Command;
         name = "anvil bench",
         description = "Measures the throughput and latency of S3 stores.",
         mixinStandardHelpOptions = true,
-        subcommands = {S3BenchmarkCommand.class, CompareStoresCommand.class},
-        synopsisSubcommandLabel = "s3 | compare")
+        subcommands = {S3BenchmarkCommand.class, CompareStoresCommand.class, RepairBenchmarkCommand.class},
+        synopsisSubcommandLabel = "s3 | compare | repair")
 public final class Bench {
     private Bench() {}
 

@@ -11,6 +11,8 @@ import java.util.OptionalDouble;
 
 /** An instance of Anvil, which was running before or is started for the comparison. */
 final class AnvilProcess implements StoreProcess {
+    private static final int DRIVES = 6;
+
     private final Path folder;
     private final S3BenchmarkCommand.Target target;
     private final OptionalDouble secondsUntilReady;
@@ -37,21 +39,30 @@ final class AnvilProcess implements StoreProcess {
 
     /** Starts twice, because the first start may include the build and the training run of the JVM. */
     static AnvilProcess start(String command, Path folder) throws IOException, InterruptedException {
-        up(command, folder);
+        up(command, folder, DRIVES, Map.of());
         down(command, folder);
         StoreProcess.deleteFolder(folder);
+        return start(command, folder, DRIVES, Map.of());
+    }
+
+    static AnvilProcess start(String command, Path folder, int drives, Map<String, String> settings)
+            throws IOException, InterruptedException {
         long began = System.nanoTime();
-        up(command, folder);
+        up(command, folder, drives, settings);
         return new AnvilProcess(folder, OptionalDouble.of((System.nanoTime() - began) / 1e9), command);
     }
 
-    private static void up(String command, Path folder) throws IOException, InterruptedException {
+    private static void up(String command, Path folder, int drives, Map<String, String> settings)
+            throws IOException, InterruptedException {
         run(
+                settings,
                 command,
                 "up",
                 "--detach",
                 "--data",
                 folder.toString(),
+                "--drives",
+                String.valueOf(drives),
                 "--s3",
                 "127.0.0.1:0",
                 "--api",
@@ -65,12 +76,13 @@ final class AnvilProcess implements StoreProcess {
     }
 
     private static void down(String command, Path folder) throws IOException, InterruptedException {
-        run(command, "down", "--data", folder.toString());
+        run(Map.of(), command, "down", "--data", folder.toString());
     }
 
-    private static void run(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+    private static void run(Map<String, String> settings, String... command) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(settings);
+        Process process = builder.redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         if (process.waitFor() != 0) {

@@ -140,7 +140,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
                 measureStart("anvil", stores.get("anvil"));
             }
             for (String program : RivalStoreProcess.PROGRAMS) {
-                if (isOnPath(program)) {
+                if (RivalStoreProcess.isOnPath(program, path)) {
                     printProgress("starting " + program);
                     stores.put(program, RivalStoreProcess.start(program, path, folder.resolve(program)));
                     measureStart(program, stores.get(program));
@@ -225,10 +225,6 @@ public final class CompareStoresCommand implements Callable<Integer> {
             }
             previous = Math.max(previous, geometricMean);
         }
-    }
-
-    private boolean isOnPath(String program) {
-        return Pattern.compile(":").splitAsStream(path).anyMatch(entry -> Files.isExecutable(Path.of(entry, program)));
     }
 
     private void measureLoad(Map<String, StoreProcess> stores) throws IOException, InterruptedException {
@@ -351,7 +347,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
         out.flush();
     }
 
-    private static String cell(double first, double value) {
+    static String cell(double first, double value) {
         if (Double.isNaN(value)) {
             return " %16s".formatted("-");
         }

@@ -1,5 +1,7 @@
 package dev.anvil.benchmarks.s3;
 
+import static org.assertj.core.api.Assertions.entry;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** Another S3 store, which runs in a temporary folder until it is closed. */
 final class RivalStoreProcess implements StoreProcess {
@@ -31,6 +34,10 @@ final class RivalStoreProcess implements StoreProcess {
         this.folder = folder;
         this.process = process;
         this.target = target;
+    }
+
+    static boolean isOnPath(String program, String path) {
+        return Pattern.compile(":").splitAsStream(path).anyMatch(entry -> Files.isExecutable(Path.of(entry, program)));
     }
 
     /** @param path the folders in which the program is searched, as in the variable PATH */

@@ -241,6 +241,10 @@ public final class S3BenchmarkCommand implements Callable<Integer> {
 
     /** The endpoint and the bucket under test. */
     record Target(URI endpoint, String bucket, String accessKey, String secretKey, String sessionToken, String region) {
+        Target withBucket(String other) {
+            return new Target(endpoint, other, accessKey, secretKey, sessionToken, region);
+        }
+
         @Override
         public String toString() {
             return endpoint + "/" + bucket;

@@ -66,6 +66,11 @@ final class WorkloadRunner {
         forEachKey((key, random) -> key < existing ? 0 : put(key, random));
     }
 
+    /** Fails unless every object can be read to its end. */
+    void getAllObjects() throws IOException, InterruptedException {
+        forEachKey((key, _) -> session.get(key(key)));
+    }
+
     /** Replaces {@link #prepare}: all keys exist. Puts add further ones, and deletions remove only those. */
     void useExistingObjects() {
         keepsExisting = true;
