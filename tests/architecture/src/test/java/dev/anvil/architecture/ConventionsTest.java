@@ -50,6 +50,9 @@ class ConventionsTest {
 
     /** Caches and queues without a {@code MemoryAccount}, with the reason. */
     private static final Map<String, String> WITHOUT_ACCOUNT = Map.ofEntries(
+            Map.entry(
+                    "DriveOpener",
+                    "the indexes of the drives grow with the stored shards, and have a limit of their own"),
             Map.entry("AppRateLimiter", "two numbers for each app"),
             Map.entry("QuotaGuard", "two numbers for each bucket"),
             Map.entry("PasswordAttemptLimit", "a number for each hash of a name"),
