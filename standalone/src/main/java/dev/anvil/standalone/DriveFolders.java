@@ -1,14 +1,12 @@
 package dev.anvil.standalone;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.Superblock;
 import dev.anvil.storage.engine.SuperblockStore;
-import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
-import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
-import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -68,10 +66,12 @@ final class DriveFolders {
                     Their objects cannot be read without it, so Anvil does not start with an empty one.
                       - If the catalogue is on another disk, mount that disk.
                       - If it is on another server, set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL.
-                      - If it is lost, restore it from a backup: see docs/operations/backup.md.
+                      - If it is lost, `%s recover --data %s` rebuilds it from its copies on the drives.
+                        Drives that were on the same disk as the catalogue have no copies: see docs/operations/backup.md.
                       - For a new, empty store, give another folder with --data DIR.
                     Keep the drives: erasing them destroys the content of all objects for good\
-                    """.formatted(folder.postgres(), used.size(), folder.drives()));
+                    """.formatted(
+                            folder.postgres(), used.size(), folder.drives(), InvokedCommandName.asTyped(), folder));
         }
     }
 
@@ -81,8 +81,7 @@ final class DriveFolders {
             return false;
         }
         try {
-            return new SuperblockStore(
-                            new FileSystemDriveDirectory(drive, DirectIo.NONE, 1, new SharedFileSystemSpace()))
+            return SuperblockStore.in(drive)
                     .read()
                     .flatMap(Superblock::catalogue)
                     .isPresent();

@@ -1,6 +1,7 @@
 package dev.anvil.standalone;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.client.FailureTolerance;
 import dev.anvil.console.session.Credentials;
@@ -114,7 +115,8 @@ final class InstanceLifecycle {
         }
         components.add(
                 "rotation of output files",
-                OutputFileRotation.start(folder.console(), folder.postgres().resolve("postgres.log")));
+                OutputFileRotation.start(
+                        folder.console(), folder.postgres().resolve("postgres.log"), folder.standbyLog()));
         Secrets secrets = Secrets.loadOrCreate(folder, settings.secrets(), new SecureRandom());
         if (settings.roles().runs(ServiceRole.STORAGE)) {
             DriveFolders drives = new DriveFolders(folder, settings.drives());
@@ -127,6 +129,7 @@ final class InstanceLifecycle {
         if (settings.roles().runs(ServiceRole.STORAGE)) {
             new DriveFolders(folder, settings.drives()).markAsUsed();
         }
+        boolean hasCopies = databases.join().completeStart(progress);
         Optional<InitialTenantCreator.InitialAccessKey> accessKey = runFirstStart(settings, services);
         if (settings.roles().runs(ServiceRole.GATEWAY)) {
             HostPort gateway = new HostPort(
@@ -156,6 +159,9 @@ final class InstanceLifecycle {
                         || System.console() != null && System.console().isTerminal();
         Optional<String> console =
                 startConsole(settings, secrets, services.consoleMetrics(), accessKey.filter(_ -> showSecret));
+        if (hasCopies && Files.notExists(folder.keyShown())) {
+            showEncryptionKey(secrets, showSecret);
+        }
         new ReadyMessage(settings, accessKey, showSecret, console, redundancy).print(out);
         if (!DetachedProcessLauncher.isDetached()) {
             log.showOnTerminal();
@@ -192,6 +198,22 @@ final class InstanceLifecycle {
         return address;
     }
 
+    private void showEncryptionKey(Secrets secrets, boolean showSecret) throws IOException {
+        String variable = InstanceVariableNames.SECRET_ENCRYPTION_KEY;
+        boolean configured = requestedSettings.secrets().values().containsKey(variable);
+        String value = showSecret ? "=" + secrets.encryptionKey() : ", which is in " + folder.secrets();
+        out.printf("""
+
+                Keep this key away from this machine, for example in a password manager. If the disk of the
+                data folder dies, `anvil recover` needs it to rebuild the store from the drives:
+
+                  %s%s
+                """, variable, configured ? ", which you have set" : value);
+        if (showSecret) {
+            Files.createFile(folder.keyShown());
+        }
+    }
+
     private static HostPort withLocalHost(UpSettings settings, HostPort address) {
         return new HostPort(settings.localHost(address), address.port());
     }
@@ -210,9 +232,7 @@ final class InstanceLifecycle {
         Thread.ofPlatform().daemon().name("databases").start(() -> {
             try {
                 started.complete(components.add(
-                        "PostgreSQL",
-                        InstanceDatabases.start(
-                                settings, secrets.postgresPassword(), progress, this::updateReadyFiles)));
+                        "PostgreSQL", InstanceDatabases.start(settings, secrets, progress, this::updateReadyFiles)));
             } catch (Throwable e) {
                 // The metadata service waits for the result, whatever it is.
                 started.completeExceptionally(e);

@@ -94,7 +94,7 @@ final class MoveDatabaseCommand implements Callable<Integer> {
         System.out.printf(Locale.ROOT, """
                 The instance now uses PostgreSQL at %s. Requests were refused for %.1f s.
                 %s has the URLs for later starts; add it to your backup of the secrets.
-                %s is no longer used. Delete it when the new server has a backup.
+                %s is no longer used. Delete it when the new server has a backup, and so the folders `catalogue` of the drives.
                 For nodes that have joined earlier, see "Moving the databases" in docs/operations/scaling.md.
                 """, server, pause.toMillis() / 1e3, folder.databases(), folder.postgres());
         return 0;

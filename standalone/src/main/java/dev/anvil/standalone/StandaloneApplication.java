@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             UpCommand.class,
             JoinCommand.class,
+            RecoverCommand.class,
             InviteCommand.class,
             MoveDatabaseCommand.class,
             BackupCommands.class,

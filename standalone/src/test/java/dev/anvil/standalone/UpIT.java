@@ -145,7 +145,10 @@ class UpIT {
 
         assertThat(up.status()).isEqualTo(1);
         assertThat(up.output())
-                .contains(replacement.postgres() + " is missing, but 6 of the drives", "Keep the drives");
+                .contains(
+                        replacement.postgres() + " is missing, but 6 of the drives",
+                        "recover --data " + replacement,
+                        "Keep the drives");
         assertThat(replacement.postgres()).doesNotExist();
         assertThat(replacement.secrets()).doesNotExist();
     }

@@ -1,9 +1,11 @@
 package dev.anvil.cli.instance;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The data folder of an instance and the paths of its files. */
 public record DataFolder(Path root) {
@@ -94,6 +96,16 @@ public record DataFolder(Path root) {
         return root.resolve("postgres");
     }
 
+    /** The output of PostgreSQL's standbys. It is not on their drives, so that it tells why one has failed. */
+    public Path standbyLog() {
+        return postgres().resolve("standbys.log");
+    }
+
+    /** Exists after a start has shown the encryption key. */
+    public Path keyShown() {
+        return root.resolve("key.shown");
+    }
+
     public Path drives() {
         return root.resolve("drives");
     }
@@ -107,6 +119,20 @@ public record DataFolder(Path root) {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(number -> drives().resolve("drive-" + number))
                 .toList();
+    }
+
+    /** Returns the folders of drives that exist, ordered by their numbers. */
+    public List<Path> existingDrives() {
+        String[] names = drives().toFile().list((_, name) -> name.matches("drive-[0-9]+"));
+        return Stream.of(names == null ? new String[0] : names)
+                .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+                .map(drives()::resolve)
+                .toList();
+    }
+
+    /** The key of this node, and the nodes that are drained or lost. */
+    public Path membership() {
+        return root.resolve("membership");
     }
 
     @Override

@@ -22,6 +22,7 @@ public final class InstanceVariableNames {
     public static final String REGIONAL_DATABASE_URL = "REGIONAL_DATABASE_URL";
     public static final String JWT_SECRET = "JWT_SECRET";
     public static final String SECRET_ENCRYPTION_KEY = "ANVIL_SECRET_ENCRYPTION_KEY";
+    public static final String SECRET_DECRYPTION_KEYS = "ANVIL_SECRET_DECRYPTION_KEYS";
     public static final String CLUSTER_SECRET = "ANVIL_CLUSTER_SECRET";
 
     private InstanceVariableNames() {}

@@ -3,13 +3,13 @@ package dev.anvil.cli.local;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.InstanceLock;
+import dev.anvil.cli.instance.PostgresProcesses;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.client.ClientFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -45,8 +45,8 @@ public final class DownCommand implements Callable<Integer> {
         // Must come first, so that an instance that crashes now is not restarted.
         boolean supervised = SupervisorPidFile.delete(folder);
         OptionalLong pid = InstanceLock.holder(folder);
-        Optional<ProcessHandle> found =
-                pid.isPresent() ? ProcessHandle.of(pid.getAsLong()) : LeftoverPostgres.of(folder);
+        List<ProcessHandle> found =
+                pid.isPresent() ? ProcessHandle.of(pid.getAsLong()).stream().toList() : PostgresProcesses.of(folder);
         if (found.isEmpty()) {
             System.out.println(
                     supervised
@@ -54,17 +54,23 @@ public final class DownCommand implements Callable<Integer> {
                             : "no running instance in " + folder);
             return 0;
         }
-        ProcessHandle process = found.get();
-        boolean _ = process.destroy();
+        found.forEach(ProcessHandle::destroy);
+        for (ProcessHandle process : found) {
+            awaitEnd(process);
+            System.out.println(
+                    (pid.isPresent() ? "stopped" : "stopped the PostgreSQL process of an anvil that was killed")
+                            + " (process " + process.pid() + ")");
+        }
+        return 0;
+    }
+
+    private void awaitEnd(ProcessHandle process) throws InterruptedException, ExecutionException {
         CompletableFuture<ProcessHandle> exit = process.onExit();
         int secondsInKernel = 0;
         for (long second = 0; second < timeoutSeconds; second++) {
             try {
-                ProcessHandle ended = exit.get(1, TimeUnit.SECONDS);
-                System.out.println(
-                        (pid.isPresent() ? "stopped" : "stopped the PostgreSQL process of an anvil that was killed")
-                                + " (process " + ended.pid() + ")");
-                return 0;
+                var _ = exit.get(1, TimeUnit.SECONDS);
+                return;
             } catch (TimeoutException _) {
                 if (isHeldByKernel(process) && ++secondsInKernel > MAX_EXIT_SECONDS) {
                     throw new ClientFailure("the instance has stopped, but process " + process.pid()

@@ -43,7 +43,7 @@ public record NodeInfo(
      * @param folder the path on the machine of the node; empty if unknown, like the device
      * @param problem why the drive is not writable, as its node reports it
      * @param freeBytes this drive's part of the free space of its disk, without the reserve
-     * @param disk equal for drives that are folders of the same file system
+     * @param disk equal for drives on the same disk
      */
     public record Drive(
             String driveId,

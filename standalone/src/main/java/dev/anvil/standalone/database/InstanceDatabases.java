@@ -1,6 +1,7 @@
 package dev.anvil.standalone.database;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.database.MovedDatabaseUrls;
 import dev.anvil.metadata.database.Schema;
@@ -10,8 +11,11 @@ import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
+import dev.anvil.standalone.standby.ReplicatedPostgres;
+import dev.anvil.standalone.standby.StandbyOptions;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,12 +47,13 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
     private static final Duration MAX_PAUSE = Duration.ofSeconds(20);
 
     private final DataFolder folder;
+    private final StandbyOptions standbys;
     private final DatabaseMoveFiles move;
     private final Runnable afterMove;
     private final BackgroundTask moveCheck = new BackgroundTask("database-move", this::checkMove);
 
     /** Null if the included server does not run. */
-    private volatile @Nullable EmbeddedPostgres included;
+    private volatile @Nullable ReplicatedPostgres included;
 
     /** Null if the instance has no databases on another server. */
     private volatile @Nullable DatabaseUrls external;
@@ -59,22 +64,23 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
     /** Whether a move was cancelled, and undoing it has failed so far. */
     private volatile boolean cancelled;
 
-    private InstanceDatabases(DataFolder folder, Runnable afterMove) {
-        this.folder = folder;
+    private InstanceDatabases(StandbyOptions standbys, Runnable afterMove) {
+        this.standbys = standbys;
+        this.folder = standbys.folder();
         this.move = new DatabaseMoveFiles(folder);
         this.afterMove = afterMove;
     }
 
     /** @param afterMove called when the URLs have changed */
     public static InstanceDatabases start(
-            UpSettings settings, String password, StartupProgress progress, Runnable afterMove)
+            UpSettings settings, Secrets secrets, StartupProgress progress, Runnable afterMove)
             throws IOException, InterruptedException {
         DataFolder folder = settings.folder();
-        InstanceDatabases databases = new InstanceDatabases(folder, afterMove);
+        InstanceDatabases databases = new InstanceDatabases(StandbyOptions.of(settings, secrets), afterMove);
         Optional<DatabaseUrls> variables = settings.databases();
         if (!settings.roles().runs(ServiceRole.METADATA)) {
             databases.external = variables.orElse(null);
-        } else if (variables.isPresent() && !areIncluded(variables.get(), folder, password)) {
+        } else if (variables.isPresent() && !areIncluded(variables.get(), folder, secrets.postgresPassword())) {
             progress.print("using the databases in GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
             databases.external = variables.get();
         } else if (!Files.notExists(folder.databases())) {
@@ -88,9 +94,19 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
             }
         } else {
             requireNoOtherDatabases(folder, settings.remembered());
-            databases.startIncluded(password, progress);
+            databases.startIncluded(progress);
         }
         return databases;
+    }
+
+    /** Called when the services run. Returns whether the drives have copies of the catalogue. */
+    public boolean completeStart(StartupProgress progress) throws IOException, InterruptedException {
+        ReplicatedPostgres server = included;
+        if (server == null) {
+            ReplicatedPostgres.withdraw(standbys);
+            return false;
+        }
+        return server.completeStart(progress);
     }
 
     /** Returns whether a start with these settings would create empty databases in the included PostgreSQL. */
@@ -99,10 +115,21 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
         Optional<DatabaseUrls> variables = settings.databases();
         return settings.roles().runs(ServiceRole.METADATA)
                 && Files.notExists(settings.folder().databases())
-                && (variables.isEmpty() || EmbeddedPostgres.hasAddress(postgres, variables.get()))
+                && (variables.isEmpty() || wereIncluded(variables.get(), settings.folder()))
                 && !settings.remembered().values().containsKey(EXTERNAL)
                 && !settings.remembered().values().containsKey(JOINED)
                 && !EmbeddedPostgres.hasDatabases(postgres);
+    }
+
+    /** Returns whether the URLs are from the anvil.env of this folder, of which any part may be lost. */
+    private static boolean wereIncluded(DatabaseUrls urls, DataFolder folder) throws IOException {
+        return EmbeddedPostgres.hasAddress(folder.postgres(), urls)
+                || (EmbeddedPostgres.looksIncluded(urls)
+                        && (Files.notExists(folder.secrets())
+                                || EnvFile.read(folder.secrets())
+                                        .get(Secrets.POSTGRES_PASSWORD)
+                                        .filter(urls.global()::contains)
+                                        .isPresent()));
     }
 
     /** A shell can still have the variables of an earlier anvil.env, also after the old data was deleted. */
@@ -127,8 +154,8 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
         }
     }
 
-    private void startIncluded(String password, StartupProgress progress) throws IOException, InterruptedException {
-        included = EmbeddedPostgres.start(folder.postgres(), password, System.getenv(), progress);
+    private void startIncluded(StartupProgress progress) throws IOException, InterruptedException {
+        included = ReplicatedPostgres.start(standbys, progress);
         // After a crash in the middle of a move, the databases may refuse the services.
         Duration _ = checkMove();
         moveCheck.start();
@@ -136,7 +163,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
 
     /** Returns the pause until the next check. */
     private Duration checkMove() throws InterruptedException {
-        EmbeddedPostgres server = included;
+        ReplicatedPostgres server = included;
         if (server == null) {
             return Duration.ZERO;
         }
@@ -174,13 +201,14 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
         return System.nanoTime() - unpausedNanos > MAX_PAUSE.toNanos();
     }
 
-    private void switchTo(DatabaseUrls moved, EmbeddedPostgres server) throws IOException, InterruptedException {
+    private void switchTo(DatabaseUrls moved, ReplicatedPostgres server) throws IOException, InterruptedException {
         external = moved;
         LOG.info("The databases have moved; the included PostgreSQL stops: {}", folder.databases());
         afterMove.run();
         rememberExternal();
         server.close();
         included = null;
+        ReplicatedPostgres.withdraw(standbys);
         move.markEnded();
     }
 
@@ -190,7 +218,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
 
     /** Returns the current URLs, or {@link DatabaseUrls#NONE}. */
     public DatabaseUrls urls() {
-        EmbeddedPostgres server = included;
+        ReplicatedPostgres server = included;
         return external().orElse(server == null ? DatabaseUrls.NONE : server.urls());
     }
 
@@ -207,7 +235,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
     @Override
     public void close() throws IOException, InterruptedException {
         moveCheck.stop();
-        EmbeddedPostgres server = included;
+        ReplicatedPostgres server = included;
         if (server != null) {
             server.close();
         }

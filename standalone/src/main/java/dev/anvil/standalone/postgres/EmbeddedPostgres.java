@@ -1,5 +1,6 @@
 package dev.anvil.standalone.postgres;
 
+import dev.anvil.cli.instance.DurableFile;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.PostgresUrl;
@@ -9,7 +10,6 @@ import dev.anvil.standalone.setting.PortCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
@@ -20,41 +20,64 @@ import org.springframework.util.FileSystemUtils;
  * so that Ctrl-C does not stop it; it is stopped after the services.
  */
 public final class EmbeddedPostgres implements AutoCloseable {
-    static final String USER = "anvil";
+    public static final String USER = "anvil";
     static final String GLOBAL = "anvil_global";
-    static final String REGIONAL = "anvil_regional";
-    private static final String LOCALHOST = "127.0.0.1";
+    public static final String REGIONAL = "anvil_regional";
+    public static final String LOCALHOST = "127.0.0.1";
+
+    /** The settings of the primary and of its standbys. */
+    public static final String COMMON_SETTINGS = """
+            listen_addresses = '127.0.0.1'
+            unix_socket_directories = ''
+            max_connections = 400
+            shared_buffers = 64MB
+            fsync = on
+            jit = off""";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     /** After a crash, PostgreSQL first replays its log, which must not be interrupted on a slow disk. */
     private static final Duration START_TIMEOUT = Duration.ofHours(1);
 
-    /** On a full disk, the write-ahead log uses as little space as possible, which makes writes slower. */
-    private static final String SMALL_LOG = "\nmax_wal_size = 64MB\nmin_wal_size = 32MB";
-
     private final PostgresTools tools;
+    private final int port;
     private final DatabaseUrls urls;
+    private final PrimarySettingsFile settings;
     private final PostgresRestarter restarter;
     private final SpaceMonitor space;
 
     private EmbeddedPostgres(
-            PostgresFolder folder,
             PostgresTools tools,
-            DatabaseUrls urls,
+            int port,
+            String password,
             DiskSpaceReserveFile reserve,
-            SpaceMonitor space) {
+            PrimarySettingsFile settings,
+            boolean full) {
         this.tools = tools;
-        this.urls = urls;
-        this.restarter = new PostgresRestarter(folder, () -> {
+        this.port = port;
+        this.urls = urls(port, password);
+        this.settings = settings;
+        this.restarter = new PostgresRestarter(tools.folder(), () -> {
             reserve.prepareStart();
-            startServer(folder, tools);
+            tools.start(START_TIMEOUT);
         });
-        this.space = space;
+        this.space = new SpaceMonitor(reserve, full, settings::setFull);
         space.start();
     }
 
+    /** Starts a server without standbys. */
     public static EmbeddedPostgres start(
             Path root, String password, Map<String, String> environment, StartupProgress progress)
+            throws IOException, InterruptedException {
+        return start(root, password, environment, progress, StandbySettings.NONE);
+    }
+
+    public static EmbeddedPostgres start(
+            Path root,
+            String password,
+            Map<String, String> environment,
+            StartupProgress progress,
+            StandbySettings standbys)
             throws IOException, InterruptedException {
         PostgresFolder folder = new PostgresFolder(root);
         Files.createDirectories(root);
@@ -62,27 +85,23 @@ public final class EmbeddedPostgres implements AutoCloseable {
         DiskSpaceReserveFile reserve =
                 new DiskSpaceReserveFile(folder.reserve(), Files.getFileStore(root)::getUsableSpace);
         reserve.prepareStart();
-        PostgresTools tools = PostgresTools.in(PostgresBinaries.of(environment).unpacked(), folder);
+        PostgresTools tools = PostgresTools.of(folder, environment);
         if (!hasDatabases(root)) {
             progress.print("creating the databases");
             createDatabases(folder, tools, password);
         }
         requireVersion(folder);
-        new OrphanedPostgresServer(folder, tools)
-                .stop()
+        tools.stop()
                 .ifPresent(pid -> progress.print(
                         "stopped the PostgreSQL process of an anvil that was killed (process " + pid + ")"));
         int port = choosePort(folder);
         boolean full = SpaceMonitor.isFull(reserve);
-        writeSettings(folder, port, full);
-        startServer(folder, tools);
-        Files.writeString(folder.port(), port + "\n");
+        PrimarySettingsFile settings = new PrimarySettingsFile(tools, port, reserve, full, standbys);
+        settings.write();
+        DurableFile.write(folder.port(), port + "\n");
+        tools.start(START_TIMEOUT);
         progress.print("PostgreSQL on " + LOCALHOST + ":" + port);
-        SpaceMonitor space = new SpaceMonitor(reserve, full, nowFull -> {
-            writeSettings(folder, port, nowFull);
-            tools.control(TIMEOUT, "reload");
-        });
-        return new EmbeddedPostgres(folder, tools, urls(port, password), reserve, space);
+        return new EmbeddedPostgres(tools, port, password, reserve, settings, full);
     }
 
     public static boolean hasDatabases(Path root) {
@@ -92,21 +111,21 @@ public final class EmbeddedPostgres implements AutoCloseable {
     /** Stops the server if an instance that was killed has left it running. */
     public static void stopIfOrphaned(Path root, Map<String, String> environment)
             throws IOException, InterruptedException {
-        PostgresFolder folder = new PostgresFolder(root);
-        PostgresTools tools = PostgresTools.in(PostgresBinaries.of(environment).unpacked(), folder);
-        var _ = new OrphanedPostgresServer(folder, tools).stop();
+        var _ = PostgresTools.of(new PostgresFolder(root), environment).stop();
     }
 
-    /** Replaces the file at once, so that a full disk cannot leave a part of it. */
-    private static void writeSettings(PostgresFolder folder, int port, boolean full) throws IOException {
-        Path temporary = folder.settings().resolveSibling("anvil.conf.new");
-        Files.writeString(temporary, settings(port, full));
-        Files.move(temporary, folder.settings(), StandardCopyOption.ATOMIC_MOVE);
+    /** The processes of the server apply the settings shortly afterwards. */
+    public void configure(StandbySettings standbys) throws IOException, InterruptedException {
+        settings.setStandbys(standbys);
     }
 
-    private static void startServer(PostgresFolder folder, PostgresTools tools)
-            throws IOException, InterruptedException {
-        tools.control(START_TIMEOUT, "start", "-l", folder.log().toString());
+    public int port() {
+        return port;
+    }
+
+    /** Returns whether the URLs have the form of those of an included server, with a generated password. */
+    public static boolean looksIncluded(DatabaseUrls urls) {
+        return urls.global().matches("postgres://" + USER + ":[0-9a-f]{64}@" + LOCALHOST + ":[0-9]+/" + GLOBAL);
     }
 
     /** Returns whether the URLs belong to the server in this folder, which is the case if anvil.env was sourced. */
@@ -176,8 +195,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 temporary.toString(),
                 "postgres");
         // The previous steps ran without fsync, so all files are synced here.
-        tools.run(TIMEOUT, "", "initdb", "--sync-only", "-D", temporary.toString());
-        Files.move(temporary, folder.data(), StandardCopyOption.ATOMIC_MOVE);
+        tools.finishData();
     }
 
     private static void requireVersion(PostgresFolder folder) throws IOException {
@@ -188,27 +206,9 @@ public final class EmbeddedPostgres implements AutoCloseable {
                     folder.root().toString(),
                     "the databases were created by PostgreSQL " + version
                             + ", but this version of anvil includes PostgreSQL " + PostgresBinaries.MAJOR
-                            + ": start the version of anvil that created them, dump them, and load the dump into a new"
-                            + " folder");
+                            + ": with the version of anvil that created them, run `anvil backup create --to FOLDER`;"
+                            + " then run `anvil backup restore` with this one (docs/operations/backup.md)");
         }
-    }
-
-    private static String settings(int port, boolean full) {
-        return """
-            # Generated at every start. Put your own settings into postgresql.conf, after the line that includes this
-            # file.
-            listen_addresses = '%s'
-            port = %d
-            unix_socket_directories = ''
-            max_connections = 400
-            shared_buffers = 64MB
-            fsync = on
-            synchronous_commit = on
-            jit = off
-            log_line_prefix = '%%m [%%p] '
-            # Metadata services refuse additions while this is on.
-            anvil.disk_full = %s
-            """.formatted(LOCALHOST, port, full ? "on" + SMALL_LOG : "off");
     }
 
     /** Keeps the port of the last start, unless it was taken in the meantime. */
@@ -221,7 +221,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     /** Leaves the server running without supervision, as if this process had been killed. */
-    void abandon() throws InterruptedException {
+    public void abandon() throws InterruptedException {
         space.close();
         restarter.close();
     }
@@ -231,6 +231,6 @@ public final class EmbeddedPostgres implements AutoCloseable {
     public void close() throws IOException, InterruptedException {
         space.close();
         restarter.close();
-        tools.control(TIMEOUT, "stop", "-m", "fast");
+        var _ = tools.stop();
     }
 }

@@ -21,8 +21,8 @@ import org.tukaani.xz.XZInputStream;
  * The included PostgreSQL binaries, unpacked once per user and version into the cache folder. Packages contain them
  * unpacked, which makes the first start several seconds faster, and name their folder in a system property.
  */
-final class PostgresBinaries {
-    static final String MAJOR = "18";
+public final class PostgresBinaries {
+    public static final String MAJOR = "18";
     private static final String VERSION = "18.6.0";
     private static final String FOLDER_PROPERTY = "anvil.postgresql";
     private static final int EXECUTABLE = 0100;
@@ -60,7 +60,7 @@ final class PostgresBinaries {
             if (archive == null) {
                 throw unsupportedPlatform(platform);
             }
-            unpack(archive, temporary);
+            unpackTar(new XZInputStream(new BufferedInputStream(archive, BUFFER_BYTES)), temporary);
             Files.move(temporary, home, StandardCopyOption.ATOMIC_MOVE);
         } catch (FileSystemException e) {
             // Another process may have been faster. Its copy is identical.
@@ -98,9 +98,9 @@ final class PostgresBinaries {
                         + ": set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL to your own server");
     }
 
-    private static void unpack(InputStream archive, Path target) throws IOException {
-        TarArchiveInputStream tar =
-                new TarArchiveInputStream(new XZInputStream(new BufferedInputStream(archive, BUFFER_BYTES)));
+    /** Unpacks an archive of PostgreSQL: its programs, or a base backup. */
+    public static void unpackTar(InputStream archive, Path target) throws IOException {
+        TarArchiveInputStream tar = new TarArchiveInputStream(archive);
         for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
             Path file = target.resolve(entry.getName()).normalize();
             if (!file.startsWith(target)) {

@@ -68,7 +68,7 @@ final class AotContextGenerator extends ContextAotProcessor {
         // Otherwise Spring Data would connect to the database.
         System.setProperty("spring.aot.repositories.enabled", "false");
         UpSettings settings = UpSettings.read(new UpOptions(), Map.of());
-        Secrets secrets = new Secrets("unused", "unused", "unused-cluster-secret", "unused");
+        Secrets secrets = new Secrets("unused", "unused", "unused-cluster-secret", "unused", "");
         ServiceEnvironmentVariables variables = new ServiceEnvironmentVariables(settings, secrets);
         ServiceLauncher services =
                 new ServiceLauncher(variables, settings, new CompletableFuture<>(), new StartupProgress(System.out));

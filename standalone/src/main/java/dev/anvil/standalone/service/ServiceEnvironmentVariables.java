@@ -43,9 +43,7 @@ record ServiceEnvironmentVariables(UpSettings settings, Secrets secrets) {
         enableInProcessServer(variables);
         excludeDatabase(variables);
         variables.putAll(settings.cluster().variables());
-        variables.put(
-                "ANVIL_MEMBERSHIP_DATA",
-                settings.folder().root().resolve("membership").toString());
+        variables.put("ANVIL_MEMBERSHIP_DATA", settings.folder().membership().toString());
         return variables;
     }
 
@@ -60,6 +58,7 @@ record ServiceEnvironmentVariables(UpSettings settings, Secrets secrets) {
                 "anvil.database.folder",
                 settings.folder().postgres().resolve("data").toString());
         variables.put("ANVIL_SECRET_ENCRYPTION_KEY", secrets.encryptionKey());
+        variables.put("ANVIL_SECRET_DECRYPTION_KEYS", secrets.decryptionKeys());
         return variables;
     }
 
@@ -102,6 +101,7 @@ record ServiceEnvironmentVariables(UpSettings settings, Secrets secrets) {
         // Browsers find names below localhost without DNS.
         variables.put("anvil.website-domain-default", "s3-website.localhost");
         variables.put("ANVIL_SECRET_ENCRYPTION_KEY", secrets.encryptionKey());
+        variables.put("ANVIL_SECRET_DECRYPTION_KEYS", secrets.decryptionKeys());
         variables.put("PUBLIC_API_ADDR", settings.cluster().publicApi());
         variables.put("API_LISTEN_ADDR", settings.api().toString());
         variables.put("HTTP_BIND_ADDR", settings.s3().toString());

@@ -363,6 +363,9 @@ public final class ServiceLauncher implements AutoCloseable {
             if (cause instanceof InvalidSettingException invalidSetting) {
                 return invalidSetting;
             }
+            if (cause instanceof ClientFailure explained) {
+                return explained;
+            }
             rootCause = cause;
         }
         return new ClientFailure(

@@ -42,6 +42,10 @@ public record EnvironmentSecrets(Map<String, String> values) {
                     }
                     values.put(InstanceVariableNames.CLUSTER_SECRET, setting.value());
                 });
+        SettingValueWithOrigin.of(environment, InstanceVariableNames.SECRET_DECRYPTION_KEYS)
+                .ifPresent(setting -> values.put(
+                        InstanceVariableNames.SECRET_DECRYPTION_KEYS,
+                        setting.value().replaceAll("\\s", "")));
         return new EnvironmentSecrets(values);
     }
 

@@ -32,7 +32,7 @@ public record QuicMultiaddr(String text, String host, int port) {
         return new QuicMultiaddr(text.replaceFirst("/udp/[0-9]+/", "/udp/" + newPort + "/"), host, newPort);
     }
 
-    boolean isLoopback() {
+    public boolean isLoopback() {
         try {
             return InetAddress.ofLiteral(host).isLoopbackAddress();
         } catch (IllegalArgumentException _) {

@@ -8,14 +8,18 @@ import java.nio.file.Files;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
  * The secrets of an instance: from the environment, or else from an earlier start, or else newly generated and stored
- * before they are used. Secrets from the environment are never stored.
+ * before they are used. Secrets from the environment are not stored in the data folder.
+ *
+ * @param decryptionKeys former encryption keys, separated by commas; they are never generated
  */
-public record Secrets(String jwt, String encryptionKey, String cluster, String postgresPassword) {
-    private static final String POSTGRES_PASSWORD = "POSTGRES_PASSWORD";
+public record Secrets(
+        String jwt, String encryptionKey, String cluster, String postgresPassword, String decryptionKeys) {
+    public static final String POSTGRES_PASSWORD = "POSTGRES_PASSWORD";
     private static final int SECRET_BYTES = 32;
 
     /** @param random must be cryptographically secure */
@@ -28,11 +32,31 @@ public record Secrets(String jwt, String encryptionKey, String cluster, String p
                 find(InstanceVariableNames.JWT_SECRET, fromEnvironment, stored, random),
                 find(InstanceVariableNames.SECRET_ENCRYPTION_KEY, fromEnvironment, stored, random),
                 find(InstanceVariableNames.CLUSTER_SECRET, fromEnvironment, stored, random),
-                find(POSTGRES_PASSWORD, fromEnvironment, stored, random));
+                find(POSTGRES_PASSWORD, fromEnvironment, stored, random),
+                fromEnvironment
+                        .values()
+                        .getOrDefault(
+                                InstanceVariableNames.SECRET_DECRYPTION_KEYS,
+                                stored.getOrDefault(InstanceVariableNames.SECRET_DECRYPTION_KEYS, "")));
         if (stored.size() > before) {
             new EnvFile(stored).write(folder.secrets());
         }
         return secrets;
+    }
+
+    /** Returns a {@code secrets.env} with all of these secrets. */
+    public EnvFile toFile() {
+        return new EnvFile(new TreeMap<>(Map.of(
+                InstanceVariableNames.JWT_SECRET,
+                jwt,
+                InstanceVariableNames.SECRET_ENCRYPTION_KEY,
+                encryptionKey,
+                InstanceVariableNames.SECRET_DECRYPTION_KEYS,
+                decryptionKeys,
+                InstanceVariableNames.CLUSTER_SECRET,
+                cluster,
+                POSTGRES_PASSWORD,
+                postgresPassword)));
     }
 
     private static String find(

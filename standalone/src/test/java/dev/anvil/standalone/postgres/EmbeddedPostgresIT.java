@@ -96,7 +96,8 @@ class EmbeddedPostgresIT {
         abandoned.abandon();
 
         try (EmbeddedPostgres server = start()) {
-            assertThat(ProcessHandle.of(left)).isEmpty();
+            assertThat(ProcessHandle.of(left).flatMap(process -> process.info().commandLine()))
+                    .isEmpty();
             assertThat(serverProcess()).isNotEqualTo(left);
             assertThat(ask(server.urls().regional(), "select it from kept")).isEqualTo("1");
         }

@@ -12,7 +12,7 @@ public sealed interface LocalDrive {
     /**
      * An open drive, which may have failed since.
      *
-     * @param diskId identifies the file system of the folder in the cluster
+     * @param diskId identifies the disk of the folder in the cluster
      * @param device the name of that file system on this machine, such as /dev/sdc1
      * @param replaced the drive that was in the folder before, if this one has just been created
      */

@@ -47,14 +47,16 @@ final class SharedFileSystemDetector {
     }
 
     /**
-     * Identifies the file system among those of all machines. On Linux, all nodes and containers of a machine get the
+     * Identifies the {@link Disk} among those of all machines. On Linux, all nodes and containers of a machine get the
      * same id for it; elsewhere only the drives of one node do.
      */
     static long diskId(Path folder, NodeId node) {
-        return device(folder)
-                .map(device -> UUID.nameUUIDFromBytes((machine(node) + " " + device).getBytes(StandardCharsets.UTF_8))
-                        .getMostSignificantBits())
-                .orElse(DriveView.UNKNOWN_DISK);
+        try {
+            String name = machine(node) + " " + Disk.of(folder).name();
+            return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
+        } catch (IOException | UnsupportedOperationException _) {
+            return DriveView.UNKNOWN_DISK;
+        }
     }
 
     private static String machine(NodeId node) {

@@ -4,9 +4,12 @@ import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +31,18 @@ public final class SuperblockStore {
 
     public SuperblockStore(DriveDirectory disk) {
         this.disk = disk;
+    }
+
+    /** Returns a store for looking at a folder whose drive is not open, or is open in a storage node. */
+    public static SuperblockStore in(Path folder) {
+        return new SuperblockStore(new FileSystemDriveDirectory(
+                folder, FileSystemDriveDirectory.DirectIo.NONE, 1, new SharedFileSystemSpace()));
+    }
+
+    /** Like {@link #read}, but lists the folder only if the file that was read last is gone. */
+    public Optional<Superblock> readAgain() throws IOException {
+        Optional<Superblock> unchanged = readLastVersion();
+        return unchanged.isPresent() ? unchanged : read();
     }
 
     /** Returns empty if the folder does not contain a drive. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * A drive as announced by its node. A drive that is not writable still serves reads.
  *
- * @param diskId equal for drives that are folders of the same file system, or {@link #UNKNOWN_DISK}
+ * @param diskId equal for drives on the same disk, or {@link #UNKNOWN_DISK}
  */
 public record DriveView(
         DriveId id,

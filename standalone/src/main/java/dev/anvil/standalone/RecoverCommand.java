@@ -1,0 +1,147 @@
+package dev.anvil.standalone;
+
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.DataFolderOwner;
+import dev.anvil.cli.instance.DurableFile;
+import dev.anvil.cli.instance.InstanceLock;
+import dev.anvil.cli.instance.InvokedCommandName;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.standalone.output.StartupProgress;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.postgres.PostgresFolder;
+import dev.anvil.standalone.standby.CatalogueRecovery;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "recover",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Rebuild a lost data folder from the copies of the catalogue on its drives.",
+        footer = {
+            "",
+            "The command needs the encryption key: it reads ANVIL_SECRET_ENCRYPTION_KEY, or asks for it. It only reads"
+                    + " the drives, so it can be repeated. Afterwards, `anvil up` starts the store.",
+            "",
+            "Examples:",
+            "  anvil recover --data /srv/anvil --dry-run",
+            "  anvil recover --data /srv/anvil /mnt/disk1 /mnt/disk2 /mnt/disk3 /mnt/disk4",
+            "",
+            "Exit codes: 0 recovered, 1 failed, 2 invalid arguments, 3 recovered, but the last writes may be missing."
+        })
+final class RecoverCommand implements Callable<Integer> {
+    private static final int MAYBE_INCOMPLETE = 3;
+
+    @Parameters(
+            paramLabel = "DRIVE",
+            description = "The folders of drives that are not in DIR/drives. They get links there.")
+    private List<Path> drives = new ArrayList<>();
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            defaultValue = DataFolder.DEFAULT,
+            description = "The data folder to rebuild (default: ${DEFAULT-VALUE}).")
+    private Path data = DataFolder.defaultPath(System.getenv());
+
+    @Option(
+            names = "--dry-run",
+            description = "Check the key and every copy, say what would be recovered, and discard it.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--replace",
+            description = "Recover although DIR has a catalogue. That one is kept under another name.")
+    private boolean replace;
+
+    @Option(
+            names = "--discard-copies",
+            description = "Recover nothing, but keep the catalogue in DIR although its copies are newer or gone. The"
+                    + " next start replaces the copies, and what only they contain is lost.")
+    private boolean discardCopies;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        DataFolder folder = new DataFolder(data);
+        DataFolderOwner.require(folder);
+        if (discardCopies && (dryRun || replace || !drives.isEmpty())) {
+            throw new InvalidSettingException("--discard-copies", "given with other arguments", "give only --data");
+        }
+        if (Files.exists(folder.databases())) {
+            throw new ClientFailure(
+                    "the catalogue is on another server, which has no copies on the drives: see " + folder.databases());
+        }
+        Files.createDirectories(folder.root());
+        try (InstanceLock _ = InstanceLock.acquire(folder)
+                .orElseThrow(() -> new ClientFailure(
+                        "anvil is running in " + folder + ": stop it with " + command("down", folder)))) {
+            return discardCopies ? discardCopies(folder) : recover(folder);
+        }
+    }
+
+    private static int discardCopies(DataFolder folder) throws IOException {
+        if (!EmbeddedPostgres.hasDatabases(folder.postgres())) {
+            throw new ClientFailure(
+                    "there is no catalogue in " + folder.postgres() + ", so the copies are all that is left of it");
+        }
+        Path marker = new PostgresFolder(folder.postgres()).restored();
+        DurableFile.write(marker, "");
+        System.out.println("The next start keeps the catalogue in " + folder.postgres()
+                + " and replaces its copies. Until then, deleting " + marker + " takes this back.");
+        return 0;
+    }
+
+    private int recover(DataFolder folder) throws IOException, InterruptedException {
+        if (EmbeddedPostgres.hasDatabases(folder.postgres()) && !replace && !dryRun) {
+            throw new ClientFailure(
+                    folder.postgres() + " has a catalogue: if it is damaged or outdated, add --replace");
+        }
+        CatalogueRecovery.Result result;
+        try (CatalogueRecovery recovery =
+                new CatalogueRecovery(folder, drives, System.getenv(), new StartupProgress(System.out))) {
+            result = recovery.run(EncryptionKeyPrompt.read(folder, System.getenv()), dryRun);
+        }
+        System.out.printf(
+                "%nThe catalogue, the secrets and the settings %s recovered from %s.%n",
+                dryRun ? "can be" : "were", result.source());
+        System.out.println(result.doubt()
+                .map(doubt -> "It cannot be shown that the last writes are included: " + doubt + ".")
+                .orElse("No acknowledged write is missing from the catalogue."));
+        if (result.missingDisks() > 0) {
+            System.out.printf(
+                    "%s missing. Mount new ones in %s, so that the objects can be repaired.%n",
+                    result.missingDisks() == 1
+                            ? "1 disk with drives is"
+                            : result.missingDisks() + " disks with drives are",
+                    folder.drives());
+        }
+        if (dryRun) {
+            System.out.println("This was a dry run, so nothing was recovered.");
+        } else if (result.doubt().isEmpty()) {
+            System.out.println("Start the store with " + command("up", folder) + ".");
+        } else {
+            System.out.printf(
+                    """
+                    Deletions are halted, so the drives keep the content of objects that the catalogue lacks.
+                      1. If you can bring back another drive, do so now, and repeat this command with --replace.
+                         The next start replaces all copies, even newer ones.
+                      2. %s starts the store.
+                      3. %s compares the catalogue with the drives.
+                      4. %s allows deletions again.
+                    """, command("up", folder), command("admin verify", folder), command("admin sweep resume", folder));
+        }
+        return result.doubt().isEmpty() ? 0 : MAYBE_INCOMPLETE;
+    }
+
+    private static String command(String name, DataFolder folder) {
+        return "`" + InvokedCommandName.asTyped() + " " + name + " --data " + folder + "`";
+    }
+}

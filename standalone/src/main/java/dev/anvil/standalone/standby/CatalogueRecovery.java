@@ -1,0 +1,363 @@
+package dev.anvil.standalone.standby;
+
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.DurableFile;
+import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.PostgresProcesses;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.model.FailureMessage;
+import dev.anvil.model.NodeId;
+import dev.anvil.standalone.output.StartupProgress;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.postgres.PostgresBinaries;
+import dev.anvil.standalone.postgres.PostgresFolder;
+import dev.anvil.standalone.postgres.PostgresTools;
+import dev.anvil.storage.drive.DriveLock;
+import dev.anvil.storage.engine.StorageFailure;
+import dev.anvil.storage.engine.Superblock;
+import dev.anvil.storage.engine.SuperblockStore;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * Rebuilds a data folder from the drives. Each standby is copied to the data folder, replayed and verified there, and
+ * the newest one is kept. The drives are only read, so a recovery can be interrupted and repeated.
+ */
+public final class CatalogueRecovery implements AutoCloseable {
+    private static final Duration REPLAY_TIMEOUT = Duration.ofHours(24);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final String STARTING_UP = "57P03";
+    private static final long MIN_FREE_BYTES = 64L << 20;
+
+    private record FoundDrive(Path folder, Superblock superblock, Optional<RecoveryRecord> record) {}
+
+    private record Replayed(Path drive, StandbyName name, long position, boolean intact, PostgresTools tools) {}
+
+    private static final Comparator<Replayed> WORST_FIRST = Comparator.comparing(Replayed::intact)
+            .thenComparingLong(copy -> copy.name().generation())
+            .thenComparingLong(Replayed::position);
+
+    /**
+     * @param source the drive with the newest copy
+     * @param doubt why it cannot be shown that the copy has every acknowledged write; empty if it can
+     * @param missingDisks the disks with drives that were not found
+     */
+    public record Result(Path source, Optional<String> doubt, long missingDisks) {}
+
+    private final DataFolder folder;
+    private final PostgresFolder primary;
+    private final Path workspace;
+    private final Map<String, String> environment;
+    private final StartupProgress progress;
+    private final List<FoundDrive> drives = new ArrayList<>();
+    private final RecoveryRecord record;
+
+    /** Reads the drives in the data folder and the named ones. The caller holds the lock of the data folder. */
+    public CatalogueRecovery(
+            DataFolder folder, List<Path> named, Map<String, String> environment, StartupProgress progress) {
+        this.folder = folder;
+        this.primary = new PostgresFolder(folder.postgres());
+        this.workspace = folder.postgres().resolve("recovering");
+        this.environment = environment;
+        this.progress = progress;
+        for (Path drive : folder.existingDrives()) {
+            boolean _ = find(drive);
+        }
+        for (Path drive : named) {
+            if (!find(drive.toAbsolutePath().normalize())) {
+                throw new ClientFailure(
+                        drive + " is not a readable drive: name the folders that contain the files superblock-*");
+            }
+        }
+        this.record = newestRecord();
+    }
+
+    private boolean find(Path drive) {
+        try {
+            Superblock superblock =
+                    SuperblockStore.in(drive).read().orElseThrow(() -> new IOException("it contains no drive"));
+            if (drives.stream().noneMatch(other -> other.superblock().drive().equals(superblock.drive()))) {
+                if (DriveLock.isTaken(drive)) {
+                    throw new ClientFailure(drive + " is used by a running instance: stop it first");
+                }
+                drives.add(new FoundDrive(
+                        drive,
+                        superblock,
+                        RecoveryRecord.read(drive.resolve(RecoveryRecord.FILE))
+                                .filter(found ->
+                                        found.node().equals(superblock.node().toString()))));
+            }
+            return true;
+        } catch (IOException | StorageFailure e) {
+            progress.print(drive + " is left out: " + FailureMessage.of(e));
+            return false;
+        }
+    }
+
+    private RecoveryRecord newestRecord() {
+        if (drives.isEmpty()) {
+            throw new ClientFailure("there are no drives in " + folder.drives()
+                    + ": mount them there as drive-1, drive-2 and so on, or name their folders as arguments");
+        }
+        Map<NodeId, List<Path>> byNode = drives.stream()
+                .collect(Collectors.groupingBy(
+                        drive -> drive.superblock().node(),
+                        Collectors.mapping(FoundDrive::folder, Collectors.toList())));
+        if (byNode.size() > 1) {
+            throw new ClientFailure(
+                    "the drives belong to different nodes: use only one of the groups " + byNode.values());
+        }
+        RecoveryRecord newest = drives.stream()
+                .flatMap(drive -> drive.record().stream())
+                .max(RecoveryRecord.OLDEST_FIRST)
+                .orElseThrow(() -> new ClientFailure("""
+                        these drives have no copy of the catalogue. Anvil creates copies only of the included \
+                        PostgreSQL, on the drives of its own node that are on other disks. Keep the drives, and \
+                        restore a backup: see docs/operations/backup.md"""));
+        if (!newest.postgres().equals(PostgresBinaries.MAJOR)) {
+            throw new ClientFailure("the copies were written by PostgreSQL " + newest.postgres()
+                    + ", but this version of Anvil includes PostgreSQL " + PostgresBinaries.MAJOR
+                    + ": recover with the version of Anvil that ran last");
+        }
+        return newest;
+    }
+
+    /** @param dryRun whether the result is discarded */
+    public Result run(String encryptionKey, boolean dryRun) throws IOException, InterruptedException {
+        InstanceFiles files = InstanceFiles.decrypt(record.files(), encryptionKey)
+                .orElseThrow(
+                        () -> new ClientFailure("this is not the encryption key of these drives: give the value that "
+                                + InstanceVariableNames.SECRET_ENCRYPTION_KEY + " had at the last start"));
+        deleteWorkspace();
+        FileSystemDriveDirectory.createFolder(workspace);
+        // The servers of an instance that was killed would change the files while they are copied.
+        var _ = PostgresTools.of(primary, environment).stop();
+        List<Replayed> copies = new ArrayList<>();
+        for (FoundDrive drive : drives) {
+            replay(drive.folder(), files.postgresPassword()).ifPresent(copies::add);
+            copies.sort(WORST_FIRST.reversed());
+            for (Replayed worse : copies.stream().skip(1).toList()) {
+                worse.tools().deleteData();
+            }
+        }
+        if (copies.isEmpty()) {
+            throw new ClientFailure("none of these " + drives.size() + " drives has a usable copy of the catalogue:"
+                    + " add the other drives, or restore a backup as described in docs/operations/backup.md");
+        }
+        Set<String> found = ids(drives.stream());
+        Result result = new Result(
+                copies.getFirst().drive(),
+                doubt(copies),
+                record.witnesses().drives().stream()
+                        .filter(id -> !found.contains(id))
+                        .count());
+        if (!dryRun) {
+            if (result.doubt().isPresent()) {
+                haltDeletions(copies.getFirst().tools(), files.postgresPassword());
+            }
+            install(copies.getFirst().tools().folder(), files);
+        }
+        return result;
+    }
+
+    private static Set<String> ids(Stream<FoundDrive> drives) {
+        return drives.map(drive -> drive.superblock().drive().toString()).collect(Collectors.toSet());
+    }
+
+    private Optional<String> doubt(List<Replayed> copies) {
+        Set<String> intact = copies.stream()
+                .filter(Replayed::intact)
+                .map(copy -> copy.name().toString())
+                .collect(Collectors.toSet());
+        Quorum quorum = record.quorum();
+        if (intact.isEmpty()) {
+            return Optional.of("every copy has damaged pages");
+        }
+        if (quorum.confirmations() == 0) {
+            return Optional.of("the instance last ran without these copies");
+        }
+        if (!quorum.isCoveredBy(intact)) {
+            return Optional.of("each write was on %d of %d copies, and as many are missing or damaged"
+                    .formatted(quorum.confirmations(), quorum.standbys().size()));
+        }
+        if (!record.witnesses()
+                .ruleOutSuccessor(
+                        ids(drives.stream().filter(drive -> drive.record().isPresent())))) {
+            return Optional.of("these drives are too few to show that the instance did not continue without them");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Replayed> replay(Path drive, String password) throws IOException, InterruptedException {
+        PostgresFolder standby =
+                new PostgresFolder(drive.resolve(PostgresProcesses.STANDBY_FOLDER), folder.standbyLog());
+        PostgresTools tools = PostgresTools.of(
+                new PostgresFolder(Files.createTempDirectory(workspace, "copy-"), folder.standbyLog()), environment);
+        try {
+            Optional<StandbyName> name = StandbyName.in(standby.data());
+            if (name.isEmpty()) {
+                return Optional.empty();
+            }
+            progress.print("reading the copy on " + drive);
+            if (standby.process().isPresent()) {
+                var _ = PostgresTools.of(standby, environment).stop();
+            }
+            copy(standby.data(), tools.folder().unfinished());
+            tools.finishData();
+            LocalServer server = start(tools, password);
+            long position = Long.parseLong(
+                    server.query("select pg_last_wal_replay_lsn() - '0/0'").orElseThrow());
+            return Optional.of(new Replayed(drive, name.get(), position, isIntact(server, drive), tools));
+        } catch (IOException | UncheckedIOException | SQLException e) {
+            requireSpace(0);
+            progress.print("the copy on " + drive + " cannot be used: " + FailureMessage.of(e));
+            var _ = tools.stop();
+            FileSystemUtils.deleteRecursively(tools.folder().root());
+            return Optional.empty();
+        } finally {
+            var _ = tools.stop();
+        }
+    }
+
+    /** A full disk here must not be taken for a damaged copy. */
+    private void requireSpace(long bytes) throws IOException {
+        long missing = bytes + MIN_FREE_BYTES - Files.getFileStore(workspace).getUsableSpace();
+        if (missing > 0) {
+            throw new ClientFailure(folder.postgres() + " needs space for two copies of the catalogue: free at least "
+                    + Math.ceilDiv(missing, 1 << 20) + " MB");
+        }
+    }
+
+    /** Leaves out links and special files, which PostgreSQL does not create. */
+    private void copy(Path source, Path target) throws IOException {
+        List<Path> entries;
+        try (Stream<Path> all = Files.walk(source)) {
+            entries = all.toList();
+        }
+        requireSpace(
+                entries.stream().mapToLong(entry -> entry.toFile().length()).sum());
+        Set<Path> ofStandby = Stream.of(StandbyServer.SIGNAL_FILE, StandbyName.FILE, "postmaster.pid")
+                .map(source::resolve)
+                .collect(Collectors.toSet());
+        for (Path entry : entries) {
+            Path copy = target.resolve(source.relativize(entry));
+            if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                FileSystemDriveDirectory.createFolder(copy);
+            } else if (Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS) && !ofStandby.contains(entry)) {
+                Files.copy(entry, copy);
+            }
+        }
+        // With this file and no archive, the server replays the log that it has, and then becomes a primary.
+        Files.writeString(target.resolve("recovery.signal"), "");
+    }
+
+    /** Returns when the replay has ended. */
+    private static LocalServer start(PostgresTools tools, String password) throws IOException, InterruptedException {
+        LocalServer server = LocalServer.onFreePort(password);
+        DurableFile.write(tools.folder().settings(), EmbeddedPostgres.COMMON_SETTINGS);
+        tools.start(
+                REPLAY_TIMEOUT,
+                Stream.concat(
+                                StandbyServer.ownSettings(server).stream(),
+                                Stream.of("hot_standby=off", "restore_command=false", "synchronous_commit=local"))
+                        .toArray(String[]::new));
+        while (true) {
+            try (Connection _ = server.connect("postgres")) {
+                return server;
+            } catch (SQLException e) {
+                if (!STARTING_UP.equals(e.getSQLState())) {
+                    throw new IOException(
+                            "its server does not start, see " + tools.folder().log(), e);
+                }
+                Thread.sleep(POLL_INTERVAL);
+            }
+        }
+    }
+
+    private boolean isIntact(LocalServer server, Path drive) throws SQLException {
+        try {
+            BaseBackup.verify(server, OptionalInt.empty());
+            return true;
+        } catch (IOException e) {
+            progress.print("the copy on " + drive + " is damaged: " + FailureMessage.of(e));
+            return false;
+        }
+    }
+
+    /** The drives reveal only a loss of more than an epoch. After a shorter one, the sweep would delete its shards. */
+    private static void haltDeletions(PostgresTools tools, String password) throws IOException, InterruptedException {
+        try {
+            var _ = start(tools, password).query(EmbeddedPostgres.REGIONAL, """
+                    update catalogue
+                    set halted_at = coalesce(halted_at, clock_timestamp()), seen_epoch = coalesce(seen_epoch, epoch)""");
+        } catch (SQLException e) {
+            throw new IOException("cannot halt deletions in the recovered catalogue: " + FailureMessage.of(e), e);
+        } finally {
+            var _ = tools.stop();
+        }
+    }
+
+    /** From the first step to the last, the folder has no catalogue, so an instance does not start with a mixture. */
+    private void install(PostgresFolder recovered, InstanceFiles files) throws IOException {
+        String suffix = ".replaced-" + Instant.now().toEpochMilli();
+        if (Files.exists(primary.data(), LinkOption.NOFOLLOW_LINKS)) {
+            Path former = primary.root().resolve("data" + suffix);
+            DurableFile.move(primary.data(), former);
+            progress.print("the former catalogue is kept in " + former);
+        }
+        files.write(folder, suffix);
+        linkNamedDrives();
+        DurableFile.write(folder.drivesUsed(), "");
+        DurableFile.write(folder.keyShown(), "");
+        DurableFile.write(primary.restored(), "");
+        DurableFile.move(recovered.data(), primary.data());
+    }
+
+    private void linkNamedDrives() throws IOException {
+        Files.createDirectories(folder.drives());
+        for (FoundDrive drive : drives) {
+            List<Path> existing = folder.existingDrives();
+            if (!existing.contains(drive.folder())) {
+                Path link = folder.drives(existing.size() + 1).stream()
+                        .filter(path -> !existing.contains(path))
+                        .findFirst()
+                        .orElseThrow();
+                DurableFile.syncName(Files.createSymbolicLink(link, drive.folder()));
+                progress.print(link + " is now a link to " + drive.folder());
+            }
+        }
+    }
+
+    private void deleteWorkspace() throws IOException, InterruptedException {
+        for (File copy : Objects.requireNonNullElse(workspace.toFile().listFiles(), new File[0])) {
+            var _ = PostgresTools.of(new PostgresFolder(copy.toPath()), environment)
+                    .stop();
+        }
+        FileSystemUtils.deleteRecursively(workspace);
+    }
+
+    @Override
+    public void close() throws IOException, InterruptedException {
+        deleteWorkspace();
+    }
+}

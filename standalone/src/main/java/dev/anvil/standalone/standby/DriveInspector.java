@@ -1,0 +1,164 @@
+package dev.anvil.standalone.standby;
+
+import dev.anvil.model.FailureMessage;
+import dev.anvil.standalone.postgres.PostgresTools;
+import dev.anvil.storage.drive.Disk;
+import dev.anvil.storage.engine.Superblock;
+import dev.anvil.storage.engine.SuperblockStore;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * Looks at the folder of a drive and keeps its record current. Each inspection has a thread of its own, and at most one
+ * runs at a time, so a disk that hangs delays no other.
+ */
+final class DriveInspector {
+    private static final Logger LOG = LoggerFactory.getLogger(DriveInspector.class);
+
+    /**
+     * @param record empty if the drive has none of its own node
+     * @param standby the name of the complete copy on the drive
+     */
+    record Findings(
+            Path realFolder,
+            String driveId,
+            String node,
+            Disk disk,
+            long freeBytes,
+            Optional<RecoveryRecord> record,
+            Optional<StandbyName> standby) {}
+
+    private record FileSystem(Object device, Disk disk, FileStore store) {}
+
+    private final Path folder;
+    private final StandbyOptions.Disks disks;
+    private final Function<Path, PostgresTools> tools;
+    private final SuperblockStore superblocks;
+    private @Nullable Thread inspection;
+    private long startNanos;
+    private boolean deleting;
+    private @Nullable FileSystem fileSystem;
+    private boolean orphanStopped;
+    private boolean failureLogged;
+    private volatile Optional<Findings> findings = Optional.empty();
+
+    /** @param tools returns those for the standby of a drive */
+    DriveInspector(Path folder, StandbyOptions.Disks disks, Function<Path, PostgresTools> tools) {
+        this.folder = folder;
+        this.disks = disks;
+        this.tools = tools;
+        this.superblocks = SuperblockStore.in(folder);
+    }
+
+    /** Returns the result of the last inspection. It is empty if that failed, or if the folder has no drive. */
+    Optional<Findings> findings() {
+        return findings;
+    }
+
+    boolean hangsFor(Duration time) {
+        return isBusy() && System.nanoTime() - startNanos > time.toNanos();
+    }
+
+    boolean isBusy() {
+        return inspection != null && inspection.isAlive();
+    }
+
+    boolean isDeleting() {
+        return deleting && isBusy();
+    }
+
+    /** Does nothing while the previous inspection runs. */
+    void begin(Optional<RecoveryRecord> wanted, boolean deleteStandby) {
+        if (!isBusy()) {
+            deleting = deleteStandby;
+            startNanos = System.nanoTime();
+            inspection = Thread.ofPlatform()
+                    .daemon()
+                    .name("inspect-" + folder.getFileName())
+                    .start(() -> {
+                        try {
+                            findings = inspect(wanted, deleteStandby);
+                            failureLogged = false;
+                        } catch (IOException | InterruptedException | RuntimeException e) {
+                            findings = Optional.empty();
+                            if (!failureLogged && wanted.isPresent()) {
+                                failureLogged = true;
+                                LOG.warn(
+                                        "A drive cannot hold a copy of the catalogue: {}: {}",
+                                        folder,
+                                        FailureMessage.of(e));
+                            }
+                        }
+                    });
+        }
+    }
+
+    /** @param limit counts from the beginning of the inspection */
+    void await(Duration limit) throws InterruptedException {
+        if (inspection != null) {
+            boolean _ = inspection.join(limit.minusNanos(System.nanoTime() - startNanos));
+        }
+    }
+
+    private Optional<Findings> inspect(Optional<RecoveryRecord> wanted, boolean deleteStandby)
+            throws IOException, InterruptedException {
+        Optional<Superblock> superblock = superblocks.readAgain();
+        if (superblock.isEmpty()) {
+            return Optional.empty();
+        }
+        String node = superblock.get().node().toString();
+        Path realFolder = folder.toRealPath();
+        PostgresTools standby = tools.apply(realFolder);
+        Path file = realFolder.resolve(RecoveryRecord.FILE);
+        Optional<RecoveryRecord> record =
+                RecoveryRecord.read(file).filter(found -> found.node().equals(node));
+        if (!orphanStopped && record.isPresent()) {
+            // It would connect to the primary before the two have been compared.
+            var _ = standby.stop();
+        }
+        orphanStopped = true;
+        if (wanted.isPresent() && wanted.get().node().equals(node)) {
+            if (record.isEmpty() || wanted.get().isNewerThan(record.get())) {
+                wanted.get().write(file);
+                record = wanted;
+            } else if (!record.equals(wanted)) {
+                throw new IOException("it has seen a later state of the catalogue; see docs/operations/recovery.md");
+            }
+            if (deleteStandby && Files.exists(standby.folder().root())) {
+                var _ = standby.stop();
+                standby.deleteData();
+                FileSystemUtils.deleteRecursively(standby.folder().root());
+                LOG.info(
+                        "Deleted a copy of the catalogue that is no longer used: {}",
+                        standby.folder().root());
+            }
+        }
+        FileSystem mounted = fileSystem();
+        return Optional.of(new Findings(
+                realFolder,
+                superblock.get().drive().toString(),
+                node,
+                mounted.disk(),
+                mounted.store().getUsableSpace(),
+                record,
+                StandbyName.in(standby.folder().data())));
+    }
+
+    /** Reads the table of all mounts only if the folder is on another device than before. */
+    private FileSystem fileSystem() throws IOException {
+        Object device = Files.getAttribute(folder, "unix:dev");
+        if (fileSystem == null || !fileSystem.device().equals(device)) {
+            fileSystem = new FileSystem(device, disks.of(folder), Files.getFileStore(folder));
+        }
+        return fileSystem;
+    }
+}

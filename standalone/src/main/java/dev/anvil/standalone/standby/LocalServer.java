@@ -1,0 +1,60 @@
+package dev.anvil.standalone.standby;
+
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.setting.PortCheck;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Optional;
+import java.util.Properties;
+import org.postgresql.PGProperty;
+
+/** The address of a PostgreSQL server on this machine. */
+record LocalServer(int port, String password) {
+    private static final int TIMEOUT_SECONDS = 60;
+
+    static LocalServer onFreePort(String password) throws IOException {
+        return new LocalServer(
+                PortCheck.bind(new HostPort(EmbeddedPostgres.LOCALHOST, 0)).port(), password);
+    }
+
+    Connection connect(String database) throws SQLException {
+        Properties properties = new Properties();
+        PGProperty.SOCKET_TIMEOUT.set(properties, TIMEOUT_SECONDS);
+        return connect(database, properties);
+    }
+
+    Connection connect(String database, Properties properties) throws SQLException {
+        PGProperty.USER.set(properties, EmbeddedPostgres.USER);
+        PGProperty.PASSWORD.set(properties, password);
+        PGProperty.SSL_MODE.set(properties, "disable");
+        PGProperty.APPLICATION_NAME.set(properties, "anvil-standbys");
+        return DriverManager.getConnection(
+                "jdbc:postgresql://" + EmbeddedPostgres.LOCALHOST + ":" + port + "/" + database, properties);
+    }
+
+    /** Executes a statement in a new session, and returns its first value. */
+    Optional<String> query(String database, String sql) throws SQLException {
+        try (Connection connection = connect(database);
+                Statement statement = connection.createStatement()) {
+            if (!statement.execute(sql)) {
+                return Optional.empty();
+            }
+            ResultSet rows = statement.getResultSet();
+            return Optional.ofNullable(rows.next() ? rows.getString(1) : null);
+        }
+    }
+
+    Optional<String> query(String sql) throws SQLException {
+        return query("postgres", sql);
+    }
+
+    @Override
+    public String toString() {
+        return EmbeddedPostgres.LOCALHOST + ":" + port;
+    }
+}

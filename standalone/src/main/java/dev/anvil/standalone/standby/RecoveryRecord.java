@@ -1,0 +1,74 @@
+package dev.anvil.standalone.standby;
+
+import dev.anvil.cli.instance.DurableFile;
+import dev.anvil.standalone.postgres.PostgresBinaries;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What a recovery must know. Every drive has it in the file {@code recovery}, and so has the primary.
+ *
+ * @param node the id of the node in the superblocks of its drives
+ * @param generation increases when the data of the primary is replaced; older standbys cannot follow it
+ * @param number increases with each record of a generation
+ * @param postgres the major version
+ * @param files the encrypted {@link InstanceFiles}
+ */
+record RecoveryRecord(
+        String node, long generation, long number, String postgres, Quorum quorum, Witnesses witnesses, String files) {
+    static final String FILE = "recovery";
+    static final Comparator<RecoveryRecord> OLDEST_FIRST =
+            Comparator.comparingLong(RecoveryRecord::generation).thenComparingLong(RecoveryRecord::number);
+
+    private static final int MAX_BYTES = 16 << 20;
+
+    static RecoveryRecord first(String node, long generation, String files) {
+        return new RecoveryRecord(node, generation, 1, PostgresBinaries.MAJOR, Quorum.NONE, Witnesses.NONE, files);
+    }
+
+    RecoveryRecord successor(Quorum newQuorum, Witnesses newWitnesses, String newFiles) {
+        return new RecoveryRecord(node, generation, number + 1, postgres, newQuorum, newWitnesses, newFiles);
+    }
+
+    boolean isNewerThan(RecoveryRecord other) {
+        return OLDEST_FIRST.compare(this, other) > 0;
+    }
+
+    /** Returns empty if the file is missing or damaged. */
+    static Optional<RecoveryRecord> read(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            List<String> lines = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+            return lines.size() == 2 && lines.getLast().equals(checksum(lines.getFirst()))
+                    ? Optional.of(JsonMapper.shared().readValue(lines.getFirst(), RecoveryRecord.class))
+                    : Optional.empty();
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        } catch (JacksonException e) {
+            throw new IOException(file + " has a format that this version of Anvil does not know", e);
+        }
+    }
+
+    void write(Path file) throws IOException {
+        String json = JsonMapper.shared().writeValueAsString(this);
+        DurableFile.write(file, json + "\n" + checksum(json) + "\n");
+    }
+
+    private static String checksum(String json) {
+        CRC32C crc = new CRC32C();
+        crc.update(json.getBytes(StandardCharsets.UTF_8));
+        return "crc32c=" + HexFormat.of().toHexDigits((int) crc.getValue());
+    }
+}

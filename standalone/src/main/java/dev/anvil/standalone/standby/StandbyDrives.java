@@ -1,0 +1,259 @@
+package dev.anvil.standalone.standby;
+
+import dev.anvil.cli.instance.PostgresProcesses;
+import dev.anvil.standalone.postgres.PostgresFolder;
+import dev.anvil.standalone.postgres.PostgresTools;
+import dev.anvil.storage.drive.Disk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides which drives have standbys, and starts and replaces these. Not thread-safe. */
+final class StandbyDrives {
+    /** A new copy needs this much besides its tables: its log, and the space that shards leave free. */
+    private static final long HEADROOM_BYTES = 256L << 20;
+
+    /** Measuring the databases reads the size of each file. */
+    private static final Duration SIZE_INTERVAL = Duration.ofSeconds(10);
+
+    /** A drive that answers and belongs to this node. */
+    record Usable(StandbyDrive drive, DriveInspector.Findings findings) {
+        Disk disk() {
+            return findings.disk();
+        }
+    }
+
+    private final StandbyOptions options;
+    private final PostgresTools primaryTools;
+    private final Disk primaryDisk;
+    private final List<StandbyDrive> drives;
+    private List<Usable> usable = List.of();
+    private long databaseBytes;
+    private Duration nextSizeCheck = Duration.ZERO;
+
+    StandbyDrives(StandbyOptions options, PostgresTools primaryTools) throws IOException {
+        this.options = options;
+        this.primaryTools = primaryTools;
+        PostgresFolder primary = primaryTools.folder();
+        this.primaryDisk = options.disks().of(Files.exists(primary.data()) ? primary.data() : primary.root());
+        this.drives = options.drives().stream()
+                .map(folder -> new StandbyDrive(new DriveInspector(folder, options.disks(), this::toolsFor)))
+                .toList();
+    }
+
+    private PostgresTools toolsFor(Path drive) {
+        PostgresFolder folder = new PostgresFolder(
+                drive.resolve(PostgresProcesses.STANDBY_FOLDER),
+                options.folder().standbyLog());
+        return primaryTools.forStandby(folder, options.secrets().postgresPassword());
+    }
+
+    Disk primaryDisk() {
+        return primaryDisk;
+    }
+
+    /**
+     * Gives all drives the record, and reads their state. A slower drive than the limit keeps its previous state.
+     *
+     * @param deleteUnused whether copies without a server are deleted
+     */
+    void inspect(Optional<RecoveryRecord> record, boolean deleteUnused, Duration limit) throws InterruptedException {
+        drives.forEach(
+                drive -> drive.inspector().begin(record, deleteUnused && drive.isFree() && !isRestartable(drive)));
+        List<Usable> answering = new ArrayList<>();
+        for (StandbyDrive drive : drives) {
+            drive.inspector().await(limit);
+            if (!drive.inspector().hangsFor(StandbyHealth.PATIENCE)) {
+                drive.inspector().findings().ifPresent(found -> answering.add(new Usable(drive, found)));
+            }
+        }
+        // Like the storage node, a node without a record is that of its first drive.
+        List<String> nodes =
+                answering.stream().map(drive -> drive.findings().node()).toList();
+        Optional<String> node = record.map(RecoveryRecord::node)
+                .filter(nodes::contains)
+                .or(() -> nodes.stream().findFirst());
+        usable = answering.stream()
+                .filter(drive -> node.equals(Optional.of(drive.findings().node())))
+                .toList();
+    }
+
+    /** Returns whether the standby of the drive has just ended, and has not been replaced. */
+    private boolean isRestartable(StandbyDrive drive) {
+        return drive.last().isPresent() && !drive.isGivenUp() && active().size() < wantedStandbys();
+    }
+
+    Optional<String> node() {
+        return usable.stream().map(drive -> drive.findings().node()).findFirst();
+    }
+
+    Optional<RecoveryRecord> newestRecord() {
+        return usable.stream()
+                .flatMap(drive -> drive.findings().record().stream())
+                .max(RecoveryRecord.OLDEST_FIRST);
+    }
+
+    /** Returns the ids of the drives that have this record. */
+    Set<String> having(RecoveryRecord record) {
+        return usable.stream()
+                .filter(drive -> drive.findings().record().equals(Optional.of(record)))
+                .map(drive -> drive.findings().driveId())
+                .collect(Collectors.toSet());
+    }
+
+    boolean allHave(RecoveryRecord record) {
+        return usable.stream()
+                .filter(drive -> drive.findings().node().equals(record.node()))
+                .allMatch(drive -> drive.findings().record().equals(Optional.of(record)));
+    }
+
+    /** Returns whether an inspection is under way that is likely to end soon. */
+    boolean areBusy() {
+        return drives.stream()
+                .map(StandbyDrive::inspector)
+                .anyMatch(drive -> drive.isBusy() && !drive.hangsFor(StandbyHealth.PATIENCE));
+    }
+
+    private Stream<Usable> onOtherDisks() {
+        return usable.stream().filter(drive -> !drive.disk().equals(primaryDisk));
+    }
+
+    int wantedStandbys() {
+        return (int) Math.min(
+                Quorum.MAX_STANDBYS, onOtherDisks().map(Usable::disk).distinct().count());
+    }
+
+    Witnesses witnessesFor(Quorum quorum) {
+        if (quorum.confirmations() == 0) {
+            // A record that promises nothing does no harm when it is outdated.
+            return Witnesses.NONE;
+        }
+        Map<Disk, String> firstOfDisk = new HashMap<>();
+        onOtherDisks()
+                .forEach(drive ->
+                        firstOfDisk.putIfAbsent(drive.disk(), drive.findings().driveId()));
+        return Witnesses.of(
+                Set.copyOf(firstOfDisk.values()),
+                options.inNetwork() || onOtherDisks().count() < usable.size());
+    }
+
+    List<StandbyDrive.Standby> active() {
+        return drives.stream().flatMap(drive -> drive.active().stream()).toList();
+    }
+
+    /** Returns the last standby of each drive, also those that have ended. */
+    List<StandbyDrive.Standby> all() {
+        return drives.stream().flatMap(drive -> drive.last().stream()).toList();
+    }
+
+    /** Returns the standbys that run, and those that will be started again when their thread has ended. */
+    List<StandbyDrive.Standby> expected() {
+        return drives.stream()
+                .filter(drive ->
+                        !drive.isGivenUp() && drive.inspector().findings().isPresent())
+                .flatMap(drive -> drive.last().stream())
+                .toList();
+    }
+
+    /** Returns the names of the standbys whose disks are nearly full. */
+    Set<String> lowOnSpace() {
+        return drives.stream()
+                .filter(StandbyDrive::isLowOnSpace)
+                .flatMap(drive -> drive.last().stream())
+                .map(StandbyDrive.Standby::name)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Starts standbys until there are enough: first existing copies, then new ones on the fastest and emptiest disks.
+     *
+     * @param startPosition the end of the primary's log at its start, beyond which no older copy can reach
+     */
+    void maintain(
+            RecoveryRecord record, PrimarySession session, LocalServer primary, long startPosition, Duration now) {
+        Set<String> slots = session.slots();
+        // A drive that becomes free after its check must wait for the next one, which may give up its standby.
+        List<Usable> free = onOtherDisks()
+                .filter(drive ->
+                        drive.drive().isFree() && drive.findings().node().equals(record.node()))
+                .sorted(Comparator.comparing((Usable drive) -> drive.disk().rotating())
+                        .thenComparingLong(drive -> -drive.findings().freeBytes()))
+                .toList();
+        drives.forEach(drive -> drive.check(slots, now));
+        for (Usable place : free) {
+            Optional<StandbyName> copy = place.findings()
+                    .standby()
+                    .filter(name -> name.generation() == record.generation() && slots.contains(name.toString()));
+            if (copy.isPresent() && !place.drive().isGivenUp() && needsStandbyOn(place)) {
+                long maxPosition = place.drive().last().isPresent() ? session.position() : startPosition;
+                start(place, copy.get(), primary, OptionalLong.of(maxPosition), now);
+            }
+        }
+        for (Usable place : free) {
+            if (needsStandbyOn(place)
+                    && place.drive().isFree()
+                    && !place.drive().isPaused(now)
+                    && hasRoom(place, session, now)) {
+                StandbyName name = StandbyName.create(record.generation());
+                session.createSlot(name.toString());
+                start(place, name, primary, OptionalLong.empty(), now);
+            }
+        }
+        if (active().stream().filter(standby -> standby.health().isCaughtUp()).count() > Quorum.MAX_STANDBYS) {
+            usable.stream()
+                    .filter(place -> place.drive().active().isPresent())
+                    .min(Comparator.comparingLong(place -> place.findings().freeBytes()))
+                    .ifPresent(place -> place.drive().giveUp("a drive with more space has taken over", now));
+        }
+    }
+
+    /** A standby that is low on space continues until another one has taken over. */
+    private boolean needsStandbyOn(Usable place) {
+        List<StandbyDrive.Standby> active = active();
+        Set<String> lowOnSpace = lowOnSpace();
+        return active.size() <= Quorum.MAX_STANDBYS
+                && active.stream()
+                                .filter(standby -> !lowOnSpace.contains(standby.name()))
+                                .count()
+                        < Quorum.MAX_STANDBYS
+                && active.stream().noneMatch(standby -> standby.place().disk().equals(place.disk()));
+    }
+
+    private boolean hasRoom(Usable place, PrimarySession session, Duration now) {
+        if (now.compareTo(nextSizeCheck) >= 0) {
+            databaseBytes = session.databaseBytes();
+            nextSizeCheck = now.plus(SIZE_INTERVAL);
+        }
+        return place.findings().freeBytes() > databaseBytes + HEADROOM_BYTES;
+    }
+
+    private void start(Usable place, StandbyName name, LocalServer primary, OptionalLong maxPosition, Duration now) {
+        PostgresTools tools = toolsFor(place.findings().realFolder());
+        place.drive()
+                .use(
+                        new StandbyServer(name, tools, primaryTools.folder(), primary, maxPosition),
+                        place.findings(),
+                        now);
+    }
+
+    void stop() throws InterruptedException {
+        all().forEach(standby -> standby.server().stop());
+        for (StandbyDrive.Standby standby : all()) {
+            standby.server().awaitStop();
+        }
+        for (StandbyDrive drive : drives) {
+            drive.inspector().await(StandbyHealth.PATIENCE);
+        }
+    }
+}

@@ -1,0 +1,411 @@
+package dev.anvil.standalone.standby;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.cli.instance.PostgresProcesses;
+import dev.anvil.model.NodeId;
+import dev.anvil.standalone.output.StartupProgress;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.postgres.PostgresFolder;
+import dev.anvil.standalone.postgres.PostgresTools;
+import dev.anvil.standalone.setting.Secrets;
+import dev.anvil.storage.drive.Disk;
+import dev.anvil.storage.engine.Superblock;
+import dev.anvil.storage.engine.SuperblockStore;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
+
+/** Real servers in folders that count as disks of their own. */
+@RunsIn(Level.DATABASES)
+@Timeout(600)
+class ReplicatedPostgresIT {
+    private static final String KEY = "0123456789abcdef".repeat(4);
+    private static final String OTHER_KEY = "fedcba9876543210".repeat(4);
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    @TempDir
+    private Path root;
+
+    private final StartupProgress progress = new StartupProgress(System.out);
+    private final List<ReplicatedPostgres> started = new ArrayList<>();
+    private final List<Path> drives = new ArrayList<>();
+    private DataFolder folder;
+    private ReplicatedPostgres postgres;
+
+    @BeforeEach
+    void createDrives() throws IOException {
+        folder = new DataFolder(Files.createDirectory(root.resolve("data")));
+        NodeId node = NodeId.create();
+        for (int number = 1; number <= 6; number++) {
+            Path drive = Files.createDirectory(root.toRealPath().resolve("disk-" + number));
+            SuperblockStore.in(drive).write(Superblock.create(node));
+            drives.add(drive);
+        }
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        while (!started.isEmpty()) {
+            started.removeLast().close();
+        }
+    }
+
+    @Test
+    @RunsIn(Level.CI)
+    void theNewestCopyIsRecoveredAndOnlyWhatCanBeShownIsPromised() throws Exception {
+        startWithTables();
+        List<Path> copies = copies();
+        assertThat(copies).hasSize(3);
+        assertThat(sql("show synchronous_standby_names")).startsWith("ANY 2 (");
+        assertThat(drives)
+                .allSatisfy(
+                        drive -> assertThat(drive.resolve("recovery")).content().doesNotContain(KEY));
+        postgres.abandon();
+        kill(standby(copies.getFirst()));
+        sql("insert into written select generate_series(1, 100)");
+        loseDataFolder();
+
+        assertThatThrownBy(() -> recover(drives, OTHER_KEY, false)).hasMessageContaining("not the encryption key");
+        assertThat(recover(without(copies.get(1), copies.get(2)), KEY, true).doubt())
+                .contains("each write was on 2 of 3 copies, and as many are missing or damaged");
+        assertThat(List.of(primary().data(), folder.secrets(), folder.drives())).allMatch(Files::notExists);
+
+        assertThat(recover(without(copies.get(1)), KEY, false))
+                .isEqualTo(new CatalogueRecovery.Result(copies.get(2), Optional.empty(), 1));
+        assertThat(EnvFile.read(folder.secrets())).isEqualTo(secrets(KEY).toFile());
+        start(folder.existingDrives(), KEY);
+        assertThat(sql("select count(*) from written")).isEqualTo("100");
+        assertThat(sql("select halted_at is null from catalogue")).isEqualTo("t");
+        assertThat(sql("show synchronous_standby_names")).startsWith("ANY 2 (");
+    }
+
+    @Test
+    @RunsIn(Level.CI)
+    void lostCopiesAreReplacedAndTheirDrivesCannotPassForCurrent() throws Exception {
+        startWithTables();
+        List<Path> pulled = List.of(pull(copies().getFirst()), pull(copies().getLast()));
+
+        awaitThreeCopies();
+        sql("insert into written values (1)");
+        loseDataFolder();
+
+        assertThat(recover(pulled, KEY, false).doubt()).isPresent();
+        try (EmbeddedPostgres _ =
+                EmbeddedPostgres.start(folder.postgres(), secrets(KEY).postgresPassword(), System.getenv(), progress)) {
+            assertThat(sql("select count(*) from written")).isEqualTo("0");
+            assertThat(sql("select halted_at is null from catalogue")).isEqualTo("f");
+        }
+    }
+
+    @Test
+    void foldersOnTheDiskOfThePrimaryGetNothing() throws Exception {
+        postgres = ReplicatedPostgres.start(
+                new StandbyOptions(folder, drives, secrets(KEY), false, System.getenv(), Disk::of), progress);
+        started.add(postgres);
+
+        assertThat(postgres.completeStart(progress)).isFalse();
+        assertThat(sql("show synchronous_standby_names")).isEmpty();
+        assertThat(drives)
+                .allSatisfy(drive -> assertThat(drive.toFile().list()).allMatch(name -> name.startsWith("superblock")));
+    }
+
+    @Test
+    void copiesContinueAfterRestartsAndKills() throws Exception {
+        startWithTables();
+        Quorum quorum = recorded();
+        stop();
+        start(drives, KEY);
+        sql("insert into written values (1)");
+        killAll();
+        start(drives, KEY);
+        assertThat(recorded()).isEqualTo(quorum);
+
+        kill(standby(copies().getFirst()));
+        kill(primary());
+        awaitThreeCopies();
+        assertThat(sql("select count(*) from written")).isEqualTo("1");
+    }
+
+    @Test
+    void commitsWaitForTwoFrozenCopiesUntilTheDrivesHaveRecordedTheirFailure() throws Exception {
+        startWithTables();
+        List<Path> frozen = copies().subList(0, 2);
+        for (Path drive : frozen) {
+            ProcessHandle server = standby(drive).process().orElseThrow();
+            Stream<String> ids =
+                    Stream.concat(Stream.of(server), server.children()).map(process -> String.valueOf(process.pid()));
+            new Tool(root, Map.of())
+                    .run(Stream.concat(Stream.of("kill", "-STOP"), ids).toList())
+                    .succeeded();
+        }
+
+        sql("insert into written values (1)");
+
+        assertThat(recorded().confirmations()).isEqualTo(1);
+        awaitThreeCopies();
+    }
+
+    @Test
+    void aDamagedCopyIsNotRecoveredAndIsReplaced() throws Exception {
+        startWithTables();
+        sql("insert into written select generate_series(1, 100)");
+        String table = sql("select pg_relation_filepath('written')");
+        // After two clean stops, no replay writes the page again.
+        for (int i = 0; i < 2; i++) {
+            stop();
+            start(drives, KEY);
+        }
+        stop();
+        Path damaged = copies().getFirst();
+        String name = nameOn(damaged);
+        try (RandomAccessFile file =
+                new RandomAccessFile(standby(damaged).data().resolve(table).toFile(), "rw")) {
+            file.seek(8_000);
+            file.writeLong(-1);
+        }
+
+        assertThat(recover(drives, KEY, true).source()).isNotEqualTo(damaged);
+        assertThat(recover(List.of(damaged), KEY, true).doubt()).contains("every copy has damaged pages");
+
+        start(drives, KEY);
+        Files.delete(standby(damaged).root().resolve(StandbyServer.VERIFIED_FILE));
+        await().atMost(LIMIT).until(() -> !recorded().standbys().contains(name));
+        awaitThreeCopies();
+    }
+
+    @Test
+    void anOlderPrimaryDoesNotOverwriteItsCopies() throws Exception {
+        startWithTables();
+        stop();
+        Path older = root.resolve("older");
+        new Tool(root, Map.of())
+                .run("cp", "-a", folder.postgres().toString(), older.toString())
+                .succeeded();
+        start(drives, KEY);
+        sql("insert into written values (1)");
+        stop();
+        FileSystemUtils.deleteRecursively(folder.postgres());
+        Files.move(older, folder.postgres());
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(() -> start(drives, KEY)).hasMessageContaining("is older than its copies");
+        }
+
+        assertThat(recover(drives, KEY, false).doubt()).isEmpty();
+        start(drives, KEY);
+        assertThat(sql("select count(*) from written")).isEqualTo("1");
+    }
+
+    @Test
+    void withoutMostDrivesTheQuorumIsLoweredOnlyByTheOperator() throws Exception {
+        startWithTables();
+        stop();
+        List<Path> remaining = without(copies().toArray(Path[]::new)).subList(0, 2);
+
+        assertThatThrownBy(() -> start(remaining, KEY)).hasMessageContaining("fewer than 3 of 6 disks");
+
+        Files.createFile(primary().restored());
+        start(remaining, KEY);
+        assertThat(recorded().standbys()).hasSize(2);
+    }
+
+    @Test
+    void theDrivesGetANewKeyOnlyWhenTheServicesHaveAcceptedIt() throws Exception {
+        startWithTables();
+        stop();
+
+        ReplicatedPostgres.start(options(drives, OTHER_KEY), progress).close();
+        assertThat(InstanceFiles.decrypt(recordOn(drives.getFirst()).files(), KEY))
+                .isPresent();
+
+        start(drives, OTHER_KEY);
+        assertThat(InstanceFiles.decrypt(recordOn(drives.getFirst()).files(), OTHER_KEY))
+                .isPresent();
+    }
+
+    @Test
+    void copiesAreNotCalledCompleteAfterAMoveToAnotherServer() throws Exception {
+        startWithTables();
+        stop();
+
+        ReplicatedPostgres.withdraw(options(drives, KEY));
+
+        assertThat(recover(drives, KEY, true).doubt()).contains("the instance last ran without these copies");
+    }
+
+    @Test
+    void aDriveOfAnotherNodeIsLeftAlone() throws Exception {
+        SuperblockStore.in(drives.get(1)).write(Superblock.create(NodeId.create()));
+
+        start(drives.subList(0, 2), KEY);
+
+        assertThat(copies()).containsExactly(drives.getFirst());
+        assertThat(drives.get(1).resolve("recovery")).doesNotExist();
+        assertThatThrownBy(() -> recover(drives, KEY, true)).hasMessageContaining("different nodes");
+    }
+
+    @Test
+    void additionsAreRefusedBeforeTheDiskOfANeededCopyIsFull() throws Exception {
+        Path small = drives.getFirst();
+        Tool tool = new Tool(root, Map.of());
+        assumeTrue(
+                tool.run("mount", "-t", "tmpfs", "-o", "size=400m", "anvil-test", small.toString())
+                                .status()
+                        == 0,
+                "cannot mount");
+        try {
+            SuperblockStore.in(small).write(Superblock.create(NodeId.create()));
+            start(List.of(small), KEY);
+            Path filler = small.resolve("filler");
+            long bytes = Files.getFileStore(small).getUsableSpace() - (100 << 20);
+
+            tool.run("fallocate", "-l", String.valueOf(bytes), filler.toString())
+                    .succeeded();
+            await().atMost(LIMIT).until(() -> sql("show anvil.disk_full").equals("on"));
+
+            Files.delete(filler);
+            await().atMost(LIMIT).until(() -> sql("show anvil.disk_full").equals("off"));
+        } finally {
+            stop();
+            tool.run("umount", "-l", small.toString()).succeeded();
+        }
+    }
+
+    private static Secrets secrets(String key) {
+        return new Secrets("jwt", key, "cluster", "password", "former");
+    }
+
+    private StandbyOptions options(List<Path> folders, String key) {
+        return new StandbyOptions(
+                folder,
+                folders,
+                secrets(key),
+                false,
+                System.getenv(),
+                path -> new Disk(path.toRealPath().toString(), false));
+    }
+
+    private void start(List<Path> folders, String key) throws Exception {
+        postgres = ReplicatedPostgres.start(options(folders, key), progress);
+        started.add(postgres);
+        assertThat(postgres.completeStart(progress)).isTrue();
+    }
+
+    private void startWithTables() throws Exception {
+        start(drives, KEY);
+        awaitThreeCopies();
+        sql("create table written (number int)");
+        sql("create table catalogue as select 1 as epoch, null::int as seen_epoch, null::timestamptz as halted_at");
+        awaitThreeCopies();
+    }
+
+    /** Waits until the drives have three copies with all commits, and all of them have recorded that. */
+    private void awaitThreeCopies() {
+        await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> {
+            Set<String> names = new HashSet<>();
+            for (Path drive : copies()) {
+                names.add(nameOn(drive));
+            }
+            assertThat(names).hasSize(3);
+            assertThat(drives)
+                    .filteredOn(Files::exists)
+                    .allSatisfy(drive -> assertThat(recordOn(drive).quorum()).isEqualTo(Quorum.of(names)));
+            assertThat(sql("select count(*) from pg_stat_replication where flush_lsn >= pg_current_wal_flush_lsn()"))
+                    .isEqualTo("3");
+        });
+    }
+
+    private String sql(String statement) throws IOException, SQLException {
+        int port = Integer.parseInt(Files.readString(primary().port()).strip());
+        return new LocalServer(port, secrets(KEY).postgresPassword())
+                .query(EmbeddedPostgres.REGIONAL, statement)
+                .orElse("");
+    }
+
+    private CatalogueRecovery.Result recover(List<Path> named, String key, boolean dryRun) throws Exception {
+        try (CatalogueRecovery recovery = new CatalogueRecovery(folder, named, System.getenv(), progress)) {
+            return recovery.run(key, dryRun);
+        }
+    }
+
+    private void loseDataFolder() throws Exception {
+        killAll();
+        FileSystemUtils.deleteRecursively(folder.root());
+    }
+
+    private void killAll() throws Exception {
+        postgres.abandon();
+        kill(primary());
+        for (Path drive : copies()) {
+            kill(standby(drive));
+        }
+        stop();
+    }
+
+    private static void kill(PostgresFolder server) throws Exception {
+        Optional<ProcessHandle> process = server.process();
+        if (process.isPresent()) {
+            PostgresTools.kill(process.get());
+            assertThat(PostgresTools.awaitEnd(process.get(), LIMIT)).isTrue();
+        }
+    }
+
+    private Path pull(Path drive) throws IOException {
+        return Files.move(drive, root.resolve("pulled-" + drive.getFileName()));
+    }
+
+    private List<Path> copies() {
+        return drives.stream()
+                .filter(drive -> Files.exists(standby(drive).data()))
+                .toList();
+    }
+
+    private List<Path> without(Path... lost) {
+        return drives.stream().filter(drive -> !List.of(lost).contains(drive)).toList();
+    }
+
+    private Quorum recorded() throws IOException {
+        return new PrimaryRecords(primary()).recorded();
+    }
+
+    private static RecoveryRecord recordOn(Path drive) throws IOException {
+        return RecoveryRecord.read(drive.resolve(RecoveryRecord.FILE)).orElseThrow();
+    }
+
+    private static String nameOn(Path drive) throws IOException {
+        return StandbyName.in(standby(drive).data()).orElseThrow().toString();
+    }
+
+    private PostgresFolder primary() {
+        return new PostgresFolder(folder.postgres());
+    }
+
+    private static PostgresFolder standby(Path drive) {
+        return new PostgresFolder(drive.resolve(PostgresProcesses.STANDBY_FOLDER));
+    }
+}

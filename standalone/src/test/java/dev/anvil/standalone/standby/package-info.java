@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.standalone.standby;
+
+import org.jspecify.annotations.NullMarked;
