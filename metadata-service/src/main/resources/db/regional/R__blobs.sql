@@ -232,20 +232,21 @@ begin
     end if;
 end $$;
 
--- Notes damage for every live blob that has one of these shards on the drive, and returns their number. Storage nodes
--- report broken shards this way, since they do not know blobs.
+-- Notes damage for every live blob that has one of these shards on the drive, and returns their number. The census
+-- does not count such a shard until it is replaced, or a repair has found it intact.
 create or replace function note_broken_shards(p_drive uuid, p_shards uuid[], p_quiet interval) returns integer
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
     broken uuid;
+    shard uuid;
     noted integer := 0;
 begin
-    for broken in
-        select y.blob_id
+    for broken, shard in
+        select y.blob_id, s.id
         from unnest(p_shards) as s (id)
         join stray_shard y on y.shard_id = s.id and y.drive_id = p_drive
         union
-        select b.blob_id
+        select b.blob_id, s.id
         from unnest(p_shards) as s (id)
         -- As in garbage_shards: the ids of a blob and of its shards differ in a few bits.
         join blob b on b.blob_id between overlay(s.id::text placing '7000-8000-000000000000' from 15)::uuid
@@ -255,6 +256,8 @@ begin
         -- Blobs are locked by id.
         order by 1
     loop
+        update blob set damaged_shards = damaged_shards || shard, repair_noted = null
+        where blob_id = broken and state = 1 and array_position(damaged_shards, shard) is null;
         perform note_damage(broken, p_quiet);
         noted := noted + 1;
     end loop;

@@ -42,6 +42,9 @@ declare
     fresh object_version;
     may_be_repeated boolean;
 begin
+    if late_blob_bound(now()) > any (p_blobs) then
+        insert into changed_blob (blob_id) select id from unnest(p_blobs) as id where id < late_blob_bound(now());
+    end if;
     -- The commonest case is an object of one blob, without versioning and conditions, that is new or replaces one like
     -- it. place_version would do the same at a higher cost. A batch needs one statement for each bucket. For a single
     -- put, simple statements cost less than the start of that one (StatementSpeedIT).

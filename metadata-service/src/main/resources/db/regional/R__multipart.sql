@@ -62,6 +62,9 @@ begin
     end if;
     modified := catalogue_clock();
     if p_blob is not null then
+        if p_blob < late_blob_bound(now()) then
+            insert into changed_blob (blob_id) values (p_blob);
+        end if;
         insert into blob (blob_id, length, born, refs, unit_bytes, data, parity, state, placement, sha256)
         values (p_blob, p_length, modified, 1, p_unit_bytes, p_data, p_parity, 1, p_placement, p_sha256);
         if p_strays is not null then

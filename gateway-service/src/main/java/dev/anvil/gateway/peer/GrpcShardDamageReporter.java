@@ -6,7 +6,7 @@ import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc.BlobCatalogueBlockingStub;
-import dev.anvil.metadata.v1.NoteDamageRequest;
+import dev.anvil.metadata.v1.NoteBrokenShardsRequest;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
@@ -50,13 +50,13 @@ final class GrpcShardDamageReporter implements DamageListener {
     }
 
     private void report(ShardDamage damage) {
-        NoteDamageRequest request = NoteDamageRequest.newBuilder()
-                .setBlobId(IdBytesConverter.of(damage.blob()))
-                .addSlots(damage.slot())
-                .setReason(damage.failure().name())
+        NoteBrokenShardsRequest request = NoteBrokenShardsRequest.newBuilder()
+                .setDriveId(damage.shard().drive().toString())
+                .addShardIds(IdBytesConverter.of(damage.shard().shard()))
+                .setReason(damage.failure() + " in a read of blob " + damage.blob())
                 .build();
         try {
-            CatalogueCallExecutor.callWithRetries(() -> stub.noteDamage(request));
+            CatalogueCallExecutor.callWithRetries(() -> stub.noteBrokenShards(request));
         } catch (ServiceFailure e) {
             LOG.warn("Cannot report damage: {}: {}", damage, e.message());
         }

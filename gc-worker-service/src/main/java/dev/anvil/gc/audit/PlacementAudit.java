@@ -1,145 +1,101 @@
 package dev.anvil.gc.audit;
 
 import dev.anvil.blob.ShardException;
-import dev.anvil.catalogue.blob.BlobPlacement;
-import dev.anvil.gc.blob.LostDriveDetector;
-import dev.anvil.gc.lease.LeaseCheck;
-import dev.anvil.model.BlobId;
+import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.redundancy.BlobIdRange;
+import dev.anvil.catalogue.redundancy.DriveTopology;
+import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.membership.ClusterView;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares the whole catalogue with the drives, page by page. A page costs one look-up and one call per drive. */
-final class PlacementAudit {
+/**
+ * Finds shards that the catalogue refers to, but that their drives lack. Workers share the ranges of the census. A run
+ * checks one page, which costs one look-up and one call per drive.
+ */
+final class PlacementAudit implements BackgroundTask.Work {
     private static final Logger LOG = LoggerFactory.getLogger(PlacementAudit.class);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
+    /** The pause after a page is this many times as long as the work on it, so a busy cluster is asked less. */
+    private static final int PAUSE_FACTOR = 4;
+
+    private final CensusClient census;
+    private final BlobCatalogue catalogue;
     private final ShardPlacementClient placements;
-    private final DriveShardInspectionClient damageClient;
-    private final LostDriveDetector lostDrives;
-    private final Supplier<Set<DriveId>> writableDrives;
+    private final DriveShardInspectionClient drives;
+    private final Supplier<ClusterView> views;
+    private final NodeId self;
     private final PlacementAuditSettings settings;
-    private final Set<DriveId> auditedLosses = new HashSet<>();
-    private final Set<DriveId> auditedTargets = new HashSet<>();
+    private Optional<BlobIdRange> remaining = Optional.empty();
 
     PlacementAudit(
+            CensusClient census,
+            BlobCatalogue catalogue,
             ShardPlacementClient placements,
-            DriveShardInspectionClient damageClient,
-            LostDriveDetector lostDrives,
-            Supplier<Set<DriveId>> writableDrives,
+            DriveShardInspectionClient drives,
+            Supplier<ClusterView> views,
+            NodeId self,
             PlacementAuditSettings settings) {
+        this.census = census;
+        this.catalogue = catalogue;
         this.placements = placements;
-        this.damageClient = damageClient;
-        this.lostDrives = lostDrives;
-        this.writableDrives = writableDrives;
+        this.drives = drives;
+        this.views = views;
+        this.self = self;
         this.settings = settings;
     }
 
-    /**
-     * The number of checked blobs, the number of those that need a repair, and the drives on which they have shards.
-     */
-    record Findings(long blobs, long damaged, Set<DriveId> drives) {}
-
-    /**
-     * Returns whether a drive was lost since the last run began, or a drive that can take the shards of a lost one was
-     * added. The next run then finds blobs to repair.
-     */
-    boolean isOutdated() {
-        Set<DriveId> losses = lostDrives.lost();
-        auditedLosses.retainAll(losses);
-        return !losses.isEmpty()
-                && !(auditedLosses.containsAll(losses) && auditedTargets.containsAll(writableDrives.get()));
-    }
-
-    Findings run(LeaseCheck lease) throws InterruptedException {
-        auditedLosses.addAll(lostDrives.lost());
-        auditedTargets.addAll(writableDrives.get());
-        long blobs = 0;
-        long damaged = 0;
-        Set<DriveId> drivesInUse = new HashSet<>();
-        Optional<BlobId> after = Optional.empty();
-        boolean more = true;
-        while (more) {
-            lease.requireHeld();
-            ShardPlacementClient.Page page = placements.page(after, settings.page());
-            Set<ShardId> lost = findLost(page.blobs());
-            for (BlobPlacement placement : page.blobs()) {
-                placement.shards().values().forEach(shard -> drivesInUse.add(shard.drive()));
-                List<Integer> slots = IntStream.range(0, placement.slots())
-                        .filter(slot -> isLost(placement.shards().get(slot), lost))
-                        .boxed()
-                        .toList();
-                if (!slots.isEmpty() && hasTargetDrive(placement, slots)) {
-                    placements.noteDamage(placement.blob(), slots, "audit");
-                    damaged++;
-                }
-            }
-            blobs += page.blobs().size();
-            more = page.more();
-            after = page.blobs().isEmpty()
-                    ? after
-                    : Optional.of(page.blobs().getLast().blob());
-            Thread.sleep(settings.pause());
+    @Override
+    public Duration run() {
+        Duration every = settings.every();
+        ClusterView view = views.get();
+        Set<DriveId> readable = DriveTopology.of(view).byId().keySet();
+        boolean mayBegin = !every.isZero() && !view.settling() && !readable.isEmpty();
+        if (remaining.isEmpty() && mayBegin && CensusDriver.isCounting(self, view)) {
+            remaining = census.takeAuditRange(every);
         }
-        return new Findings(blobs, damaged, drivesInUse);
-    }
-
-    /**
-     * A missing shard was reported when the blob was committed. If it is still missing, that repair task was cancelled
-     * or lost.
-     */
-    private static boolean isLost(@Nullable ShardPlacement shard, Set<ShardId> lost) {
-        return shard == null || lost.contains(shard.shard());
-    }
-
-    /** Without a drive for the new shard a repair could only wait, and every audit would create another such task. */
-    private boolean hasTargetDrive(BlobPlacement placement, List<Integer> lostSlots) {
-        Set<DriveId> targets = new HashSet<>(writableDrives.get());
-        placement.shards().forEach((slot, shard) -> {
-            if (!lostSlots.contains(slot)) {
-                targets.remove(shard.drive());
-            }
-        });
-        return !targets.isEmpty();
-    }
-
-    private Set<ShardId> findLost(List<BlobPlacement> blobs) {
-        Map<DriveId, List<ShardId>> byDrive = new HashMap<>();
-        for (BlobPlacement placement : blobs) {
-            placement
-                    .shards()
-                    .values()
-                    .forEach(shard -> byDrive.computeIfAbsent(shard.drive(), _ -> new ArrayList<>())
-                            .add(shard.shard()));
+        if (remaining.isEmpty()) {
+            return every.compareTo(MAX_PAUSE) < 0 ? every : MAX_PAUSE;
         }
-        Set<ShardId> lost = new HashSet<>();
-        byDrive.forEach((drive, shards) -> lost.addAll(findLost(drive, shards)));
-        return lost;
+        long start = System.nanoTime();
+        remaining = checkPage(remaining.get(), readable);
+        return Duration.ofNanos(1 + PAUSE_FACTOR * (System.nanoTime() - start));
     }
 
-    private Set<ShardId> findLost(DriveId drive, List<ShardId> shards) {
-        if (lostDrives.isLost(drive)) {
-            return Set.copyOf(shards);
-        }
-        if (lostDrives.isAbsent(drive)) {
-            return Set.of();
-        }
+    /** Returns the rest of the range. */
+    private Optional<BlobIdRange> checkPage(BlobIdRange range, Set<DriveId> readable) {
+        List<BlobStatus.Live> page = catalogue.liveBlobs(range.after(), range.last(), settings.page());
+        page.stream()
+                .flatMap(blob -> blob.layout().shards().values().stream())
+                .filter(shard -> readable.contains(shard.drive()))
+                .collect(Collectors.groupingBy(
+                        ShardPlacement::drive, Collectors.mapping(ShardPlacement::shard, Collectors.toList())))
+                .forEach(this::check);
+        return page.size() < settings.page()
+                ? Optional.empty()
+                : Optional.of(new BlobIdRange(page.getLast().layout().blob(), range.last()));
+    }
+
+    private void check(DriveId drive, List<ShardId> shards) {
         try {
-            return damageClient.missing(drive, shards);
+            Set<ShardId> missing = drives.missing(drive, shards);
+            if (!missing.isEmpty()) {
+                placements.noteBroken(drive, List.copyOf(missing), "audit");
+            }
         } catch (ShardException e) {
             LOG.info("Cannot read the shards of drive {}: {}", drive, e.getMessage());
-            return Set.of();
         }
     }
 }

@@ -1,17 +1,12 @@
 package dev.anvil.gc.audit;
 
+import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.DeclaredLostDriveSource;
 import dev.anvil.gc.blob.LostDriveDetector;
-import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
-import dev.anvil.runtime.membership.ClusterView;
-import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.MembershipLink;
-import dev.anvil.runtime.membership.NodeRole;
 import java.time.InstantSource;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -34,34 +29,27 @@ class PlacementAuditConfiguration {
     }
 
     @Bean
-    BackgroundTask placementAudit(
-            ShardPlacementClient placements,
-            DriveShardInspectionClient damageClient,
-            DrivesInUseReporter lostDriveReporter,
+    BackgroundTask census(
+            CensusClient client,
             LostDriveDetector lostDrives,
+            DrivesInUseReporter drivesInUse,
             MembershipLink membership,
-            NodeId workerId,
-            PlacementAuditSettings settings,
-            InstantSource clock) {
-        PlacementAuditScheduler scheduler = new PlacementAuditScheduler(
-                new PlacementAudit(
-                        placements, damageClient, lostDrives, () -> writable(membership.current()), settings),
-                lostDriveReporter,
-                workerId,
-                membership::current,
-                settings,
-                clock);
-        return new BackgroundTask("placement-audit", () -> {
-            scheduler.runIfDue();
-            return scheduler.pause();
-        });
+            NodeId workerId) {
+        return new BackgroundTask(
+                "census", new CensusDriver(client, lostDrives, drivesInUse, membership::current, workerId));
     }
 
-    private static Set<DriveId> writable(ClusterView view) {
-        return view.up(NodeRole.STORAGE)
-                .flatMap(node -> node.drives().stream())
-                .filter(DriveView::writable)
-                .map(DriveView::id)
-                .collect(Collectors.toSet());
+    @Bean
+    BackgroundTask placementAudit(
+            CensusClient client,
+            BlobCatalogue catalogue,
+            ShardPlacementClient placements,
+            DriveShardInspectionClient drives,
+            MembershipLink membership,
+            NodeId workerId,
+            PlacementAuditSettings settings) {
+        return new BackgroundTask(
+                "placement-audit",
+                new PlacementAudit(client, catalogue, placements, drives, membership::current, workerId, settings));
     }
 }

@@ -11,7 +11,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param every the interval between two comparisons of the whole catalogue with the drives; 0 disables them
  * @param page the number of blobs that are compared in one step
- * @param pause the pause after each step
  * @param askEvery the interval at which drives are asked for corrupt shards; 0 disables it
  * @param absence how long a drive may be absent before its shards are reconstructed elsewhere
  */
@@ -19,14 +18,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record PlacementAuditSettings(
         @DefaultValue("1h") Duration every,
         @DefaultValue("1000") int page,
-        @DefaultValue("200ms") Duration pause,
         @DefaultValue("10s") Duration askEvery,
         @DefaultValue("30m") Duration absence) {
     private static final int MAX_PAGE = 1_000;
 
     public PlacementAuditSettings {
         throwIf(page < 1 || page > MAX_PAGE, "anvil.audit.page", page, "choose 1 to " + MAX_PAGE);
-        if (every.isNegative() || pause.isNegative() || askEvery.isNegative() || absence.isNegative()) {
+        if (every.isNegative() || askEvery.isNegative() || absence.isNegative()) {
             throw new IllegalArgumentException("the durations of anvil.audit must not be negative");
         }
     }

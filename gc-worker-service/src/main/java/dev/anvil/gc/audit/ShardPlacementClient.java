@@ -12,10 +12,7 @@ public interface ShardPlacementClient {
     /** Returns the live blobs after this one, ordered by id. */
     Page page(Optional<BlobId> after, int limit);
 
-    /** Reports missing shards, which creates a repair task. */
-    void noteDamage(BlobId blob, List<Integer> slots, String reason);
-
-    /** Reports corrupt shards of which only the ids are known. */
+    /** Reports corrupt or missing shards, which creates repair tasks. */
     int noteBroken(DriveId drive, List<ShardId> shards, String reason);
 
     /**

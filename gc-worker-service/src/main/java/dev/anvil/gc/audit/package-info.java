@@ -1,7 +1,6 @@
 /**
- * Compares the catalogue with the drives, so that damage is repaired before a read encounters it: corrupt shards that a
- * drive has detected, shards that a drive lacks, and shards on drives that have been absent for too long. The result is
- * repair tasks; nothing is deleted here.
+ * Tells the catalogue what only the cluster knows: the state of the drives, the corrupt shards that they have detected,
+ * and the shards that they lack. The census in the catalogue turns this into repair tasks; nothing is deleted here.
  */
 @NullMarked
 package dev.anvil.gc.audit;

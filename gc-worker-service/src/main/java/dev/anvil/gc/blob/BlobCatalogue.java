@@ -48,4 +48,10 @@ public interface BlobCatalogue {
 
     /** Returns the shards that are not referenced and are too old to become referenced. */
     Set<ShardId> garbage(DriveId drive, List<ShardId> shards);
+
+    /** Returns how many shards repairs have left behind on the drive, after subtracting the swept ones. */
+    long settleAbandonedShards(DriveId drive, long swept);
+
+    /** Withdraws the reports of damage for shards that were read completely. */
+    void noteIntact(BlobId blob, List<ShardId> shards);
 }

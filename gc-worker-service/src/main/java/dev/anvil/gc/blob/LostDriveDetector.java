@@ -30,6 +30,7 @@ public final class LostDriveDetector {
     private final InstantSource clock;
     private final Instant earliestLoss;
     private final Map<DriveId, Instant> absentSince = new ConcurrentHashMap<>();
+    private volatile Set<DriveId> recordedLosses = Set.of();
 
     public LostDriveDetector(
             Supplier<ClusterView> views,
@@ -66,8 +67,16 @@ public final class LostDriveDetector {
                 .collect(Collectors.toSet());
     }
 
+    /** Takes over the losses that the catalogue has recorded, so that all workers agree, also after a restart. */
+    public void adopt(Set<DriveId> lost) {
+        recordedLosses = Set.copyOf(lost);
+    }
+
     public boolean isLost(DriveId drive) {
-        return decommissioned.isDecommissioned(drive) || isAbsentForTooLong(drive) || wasReplaced(drive);
+        return decommissioned.isDecommissioned(drive)
+                || isAbsentForTooLong(drive)
+                || wasReplaced(drive)
+                || (recordedLosses.contains(drive) && isAbsent(drive));
     }
 
     /** A new drive is in the folder of this one, so there is no reason to wait for its return. */

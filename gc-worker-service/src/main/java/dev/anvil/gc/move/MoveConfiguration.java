@@ -23,7 +23,8 @@ class MoveConfiguration {
                 catalogue,
                 blobs.repairer(),
                 blobs.rewriter(),
-                damage -> placements.noteDamage(damage.blob(), List.of(damage.slot()), "move"),
+                damage -> placements.noteBroken(
+                        damage.shard().drive(), List.of(damage.shard().shard()), "move"),
                 drive -> isInService(membership.current(), drive));
     }
 

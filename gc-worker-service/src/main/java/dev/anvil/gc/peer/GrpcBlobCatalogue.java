@@ -16,9 +16,10 @@ import dev.anvil.metadata.v1.ListPlacementsRequest;
 import dev.anvil.metadata.v1.ListPlacementsResponse;
 import dev.anvil.metadata.v1.LookUpBlobsRequest;
 import dev.anvil.metadata.v1.NoteBrokenShardsRequest;
-import dev.anvil.metadata.v1.NoteDamageRequest;
+import dev.anvil.metadata.v1.NoteIntactShardsRequest;
 import dev.anvil.metadata.v1.NoteSeenEpochRequest;
 import dev.anvil.metadata.v1.ReplaceShardsRequest;
+import dev.anvil.metadata.v1.SettleAbandonedShardsRequest;
 import dev.anvil.metadata.v1.SwapShardRequest;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
@@ -165,13 +166,23 @@ final class GrpcBlobCatalogue implements BlobCatalogue, ShardPlacementClient {
     }
 
     @Override
-    public void noteDamage(BlobId blob, List<Integer> slots, String reason) {
-        NoteDamageRequest request = NoteDamageRequest.newBuilder()
+    public void noteIntact(BlobId blob, List<ShardId> shards) {
+        NoteIntactShardsRequest request = NoteIntactShardsRequest.newBuilder()
                 .setBlobId(IdBytesConverter.of(blob))
-                .addAllSlots(slots)
-                .setReason(reason)
+                .addAllShardIds(IdBytesConverter.ofShards(shards))
                 .build();
-        var _ = CatalogueCallExecutor.callOnce(() -> stub.noteDamage(request));
+        var _ = CatalogueCallExecutor.callIfImplemented(() -> stub.noteIntactShards(request));
+    }
+
+    @Override
+    public long settleAbandonedShards(DriveId drive, long swept) {
+        SettleAbandonedShardsRequest request = SettleAbandonedShardsRequest.newBuilder()
+                .setDriveId(drive.toString())
+                .setSwept(swept)
+                .build();
+        return CatalogueCallExecutor.callIfImplemented(
+                        () -> stub.settleAbandonedShards(request).getRemaining())
+                .orElse(0L);
     }
 
     @Override

@@ -86,6 +86,7 @@ final class GrpcDriveContentsClient implements DriveContentsClient, DriveShardIn
     @Override
     public Report report(DriveId drive) {
         ListCorruptShardsRequest request = ListCorruptShardsRequest.newBuilder()
+                .setCatalogue(CatalogueIdAndEpochProtoConverter.message(catalogue.get()))
                 .setDriveId(drive.toString())
                 .build();
         ListCorruptShardsResponse response = call(drive, "queried", node -> node.listCorruptShards(request));

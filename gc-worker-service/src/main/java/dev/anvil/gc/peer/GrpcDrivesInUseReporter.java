@@ -41,10 +41,7 @@ final class GrpcDrivesInUseReporter implements DrivesInUseReporter {
             try {
                 forgetUnusedDrives(MembershipServiceGrpc.newBlockingStub(channel), drivesInUse);
             } catch (StatusRuntimeException e) {
-                LOG.info(
-                        "Cannot report unused drives to member {}; will be retried after the next audit: {}",
-                        address,
-                        e.getStatus());
+                LOG.info("Cannot report unused drives to member {}; will be retried: {}", address, e.getStatus());
             } finally {
                 channel.shutdown();
             }

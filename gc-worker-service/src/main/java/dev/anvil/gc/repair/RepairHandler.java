@@ -15,6 +15,7 @@ import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.gc.lease.TaskRetryDelayPolicy;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -32,8 +33,8 @@ import org.springframework.stereotype.Component;
  * Restores the missing shards of a live blob.
  *
  * <p>The task contains only the id of the blob. If the catalogue lists missing shards, these are reconstructed.
- * Otherwise every shard is read, and those that are corrupt, missing or on a lost drive are reconstructed. A drive that
- * does not answer is not a loss, since it may return with its shards.
+ * Otherwise, or if damage was reported, every shard is read, and those that are corrupt, missing or on a lost drive are
+ * reconstructed. A drive that does not answer is not a loss, since it may return with its shards.
  */
 @Component
 final class RepairHandler {
@@ -84,7 +85,7 @@ final class RepairHandler {
             throttle.pauseIfDue();
             lease.requireHeld();
             if (round == 0) {
-                examine(live.layout(), findings, lease);
+                examine(live, findings, lease);
             }
             Optional<Integer> slot = findings.nextLost(live.layout());
             if (slot.isEmpty()) {
@@ -104,23 +105,33 @@ final class RepairHandler {
         return new TaskOutcome.Postponed(retryDelay.delayFor(task, clock.instant()), String.join("; ", problems));
     }
 
-    private void examine(BlobLayout layout, Findings findings, LeaseCheck lease) throws InterruptedException {
+    private void examine(BlobStatus.Live live, Findings findings, LeaseCheck lease) throws InterruptedException {
+        BlobLayout layout = live.layout();
         layout.missingSlots().forEach(slot -> findings.addLost(slot, Optional.empty()));
         layout.shards().forEach((slot, shard) -> {
             if (lostDrives.isLost(shard.drive())) {
                 findings.addLost(slot, Optional.of(shard));
             }
         });
-        if (findings.hasLost()) {
+        if (findings.hasLost() && !live.damaged()) {
             return;
         }
+        List<ShardId> intact = new ArrayList<>();
         for (int slot = 0; slot < layout.scheme().shards(); slot++) {
+            if (findings.lost.containsKey(slot)) {
+                continue;
+            }
             lease.requireHeld();
             Optional<ShardFailure> failure = check.check(layout, slot);
             if (failure.isPresent()) {
                 ShardPlacement shard = layout.shard(slot).orElseThrow();
                 findings.add(new ShardDamage(layout.blob(), slot, shard, failure.get()));
+            } else {
+                intact.add(layout.shard(slot).orElseThrow().shard());
             }
+        }
+        if (live.damaged()) {
+            catalogue.noteIntact(layout.blob(), intact);
         }
     }
 
@@ -206,7 +217,7 @@ final class RepairHandler {
         }
 
         /**
-         * Describes the drives that did not answer. Their shards may return, and otherwise the audit will report them.
+         * Describes the drives that did not answer. Their shards may return, and otherwise the census will find them.
          */
         String unreachableMessage() {
             return unreachableDrives.isEmpty() ? "" : "; no answer from " + unreachableDrives;

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -23,7 +23,8 @@ import org.springframework.stereotype.Component;
  * catalogue. The second pass checks each page again and then deletes.
  *
  * <p>Nothing is deleted if too many old shards are unknown to the catalogue. This indicates that the catalogue has lost
- * rows, and clients cannot cause it (docs/adr/0022-a-sweep-stops-for-old-shards.md).
+ * rows, and clients cannot cause it (docs/adr/0022-a-sweep-stops-for-old-shards.md). Shards that repairs have
+ * left behind, as on a drive that was away for long, are expected in addition.
  */
 @Component
 public final class OrphanedShardSweep {
@@ -33,11 +34,14 @@ public final class OrphanedShardSweep {
     /** Younger unreferenced shards come from rejected or abandoned writes, whose number depends on the clients. */
     private static final Duration OLD_AGE = Duration.ofDays(14);
 
-    /** Bounds the memory. The remaining shards are left to the next sweep. */
-    private static final int MAX_GARBAGE = 100_000;
+    /** Bounds the memory. If there is more garbage, the drive is listed again from there. */
+    private static final int MAX_GARBAGE_PAGES = 10;
 
-    /** The most shards that a drive deletes in one call. */
-    private static final int MAX_DELETED_AT_ONCE = 1_000;
+    /** The number of ranges of a page that the catalogue checks at the same time. */
+    private static final int CONCURRENT_RANGES = 4;
+
+    /** The most shards that the catalogue checks, or a drive deletes, in one call. */
+    private static final int SHARDS_PER_CALL = 1_000;
 
     private final BlobCatalogue catalogue;
     private final DriveContentsClient contents;
@@ -60,56 +64,94 @@ public final class OrphanedShardSweep {
 
     /**
      * @return the number of deleted shards
-     * @throws TooManyUnknownShardsException if too many old shards are unknown to the catalogue; nothing was deleted
-     * then
+     * @throws TooManyUnknownShardsException if too many old shards are unknown to the catalogue
      */
-    public int sweep(DriveId drive, LeaseCheck lease) throws InterruptedException {
-        List<ShardId> garbage = new ArrayList<>();
+    public long sweep(DriveId drive, LeaseCheck lease) throws InterruptedException {
+        long abandoned = catalogue.settleAbandonedShards(drive, 0);
         Instant oldBefore = clock.instant().minus(OLD_AGE);
-        long old = 0;
-        long oldGarbage = 0;
-        Optional<ShardId> after = Optional.empty();
+        Findings all = scan(drive, Optional.empty(), oldBefore, true, lease);
+        long limit = settings.limitFor(all.old) + abandoned;
+        requirePlausible(drive, all.old, all.oldGarbage, limit);
+        long deleted = delete(drive, all.garbage, lease);
+        long oldGarbage = createdBefore(oldBefore, all.garbage);
+        for (Findings part = all; part.garbage.size() == maxGarbage(); ) {
+            part = scan(drive, Optional.of(part.garbage.getLast()), oldBefore, false, lease);
+            // The catalogue may have lost rows since the first pass.
+            oldGarbage += createdBefore(oldBefore, part.garbage);
+            requirePlausible(drive, all.old, oldGarbage, limit);
+            deleted += delete(drive, part.garbage, lease);
+        }
+        if (abandoned > 0) {
+            var _ = catalogue.settleAbandonedShards(drive, abandoned);
+        }
+        return deleted;
+    }
+
+    /** The numbers of old shards in a scan, and its first garbage in the order of the ids. */
+    private static final class Findings {
+        private final List<ShardId> garbage = new ArrayList<>();
+        private long old;
+        private long oldGarbage;
+    }
+
+    private int maxGarbage() {
+        return MAX_GARBAGE_PAGES * settings.page();
+    }
+
+    /** @param toTheEnd whether to continue counting when no more garbage can be remembered */
+    private Findings scan(DriveId drive, Optional<ShardId> start, Instant oldBefore, boolean toTheEnd, LeaseCheck lease)
+            throws InterruptedException {
+        Findings findings = new Findings();
+        Optional<ShardId> after = start;
         boolean more = true;
-        while (more) {
+        while (more && (toTheEnd || findings.garbage.size() < maxGarbage())) {
             lease.requireHeld();
             DriveContentsClient.Page page = contents.list(drive, after, settings.page());
-            Set<ShardId> pageGarbage = page.shards().isEmpty() ? Set.of() : catalogue.garbage(drive, page.shards());
-            old += createdBefore(oldBefore, page.shards());
-            oldGarbage += createdBefore(oldBefore, pageGarbage);
-            pageGarbage.stream().limit(MAX_GARBAGE - garbage.size()).forEach(garbage::add);
+            List<ShardId> garbage = page.shards().stream()
+                    .gather(Gatherers.windowFixed(SHARDS_PER_CALL))
+                    .gather(Gatherers.mapConcurrent(CONCURRENT_RANGES, range -> garbageAmong(drive, range)))
+                    .flatMap(List::stream)
+                    .toList();
+            findings.old += createdBefore(oldBefore, page.shards());
+            findings.oldGarbage += createdBefore(oldBefore, garbage);
+            garbage.stream().limit(maxGarbage() - findings.garbage.size()).forEach(findings.garbage::add);
             more = page.more();
             after = page.shards().isEmpty() ? after : Optional.of(page.shards().getLast());
             Thread.sleep(settings.pause());
         }
-        requirePlausible(drive, old, oldGarbage);
-        return delete(drive, garbage, lease);
+        return findings;
+    }
+
+    private List<ShardId> garbageAmong(DriveId drive, List<ShardId> shards) {
+        return shards.stream()
+                .filter(catalogue.garbage(drive, shards)::contains)
+                .toList();
     }
 
     private static long createdBefore(Instant time, Collection<ShardId> shards) {
         return shards.stream().filter(shard -> shard.createdAt().isBefore(time)).count();
     }
 
-    private void requirePlausible(DriveId drive, long old, long oldGarbage) {
-        if (oldGarbage > settings.limitFor(old)) {
+    private void requirePlausible(DriveId drive, long old, long oldGarbage, long limit) {
+        if (oldGarbage > limit) {
             throw new TooManyUnknownShardsException(
                     "the catalogue does not contain " + oldGarbage + " of the " + old
                             + " shards on drive " + drive + " that are older than " + OLD_AGE.toDays()
                             + " days. This is more than the "
-                            + settings.limitFor(old)
-                            + " that a sweep may delete, so nothing was deleted. Run `anvil admin verify`"
-                            + " to check whether the catalogue lost entries. If it is correct, increase ANVIL_SWEEP_MAX_SHARE once");
+                            + limit
+                            + " that a sweep may delete, so they are kept. Run `anvil admin verify`"
+                            + " to check whether the catalogue lost entries. If it is correct, increase ANVIL_SWEEP_MAX_SHARE once."
+                            + " That deletes these shards for good, so the objects of lost entries could no longer be restored");
         }
     }
 
     private int delete(DriveId drive, List<ShardId> garbage, LeaseCheck lease) throws InterruptedException {
-        int step = Math.min(settings.page(), MAX_DELETED_AT_ONCE);
+        int step = Math.min(settings.page(), SHARDS_PER_CALL);
         int deleted = 0;
         for (int from = 0; from < garbage.size(); from += step) {
             lease.requireHeld();
             List<ShardId> page = garbage.subList(from, Math.min(from + step, garbage.size()));
-            List<ShardId> confirmed = page.stream()
-                    .filter(catalogue.garbage(drive, page)::contains)
-                    .toList();
+            List<ShardId> confirmed = garbageAmong(drive, page);
             if (!confirmed.isEmpty()) {
                 for (ShardId shard : confirmed) {
                     LOG.info(

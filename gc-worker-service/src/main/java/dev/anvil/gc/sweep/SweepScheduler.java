@@ -65,7 +65,7 @@ final class SweepScheduler {
 
     private void sweepDrive(DriveId drive) throws InterruptedException {
         try {
-            int deleted = sweep.sweep(drive, () -> !Thread.currentThread().isInterrupted());
+            long deleted = sweep.sweep(drive, () -> !Thread.currentThread().isInterrupted());
             LOG.info("Sweep completed: drive {}, {} shards deleted", drive, deleted);
         } catch (LeaseLostException _) {
             LOG.info("Sweep interrupted, because the worker is stopping: drive {}", drive);

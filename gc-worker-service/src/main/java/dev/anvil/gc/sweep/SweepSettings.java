@@ -16,8 +16,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("anvil.sweep")
 public record SweepSettings(
         @DefaultValue("24h") Duration every,
-        @DefaultValue("1000") int page,
-        @DefaultValue("100ms") Duration pause,
+        @DefaultValue("10000") int page,
+        @DefaultValue("50ms") Duration pause,
         @DefaultValue("0.01") double maxShare,
         @DefaultValue("1000") int alwaysAllowed) {
     private static final int MAX_PAGE = 10_000;

@@ -73,11 +73,6 @@ class CorruptShardReporterTest {
         }
 
         @Override
-        public void noteDamage(BlobId blob, List<Integer> slots, String reason) {
-            throw new UnsupportedOperationException("the blobs of corrupt shards are unknown");
-        }
-
-        @Override
         public int noteBroken(DriveId reported, List<ShardId> shards, String reason) {
             reports.add(shards);
             return shards.size();

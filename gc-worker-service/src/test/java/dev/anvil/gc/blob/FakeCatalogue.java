@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -34,6 +35,12 @@ public final class FakeCatalogue implements BlobCatalogue {
 
     /** Shards that are old enough to be garbage if nothing refers to them. */
     public final Set<ShardId> old = new HashSet<>();
+
+    /** Shards that a repair has found intact. */
+    public final Set<ShardId> intact = ConcurrentHashMap.newKeySet();
+
+    /** How many shards repairs have left behind on any drive. */
+    public long abandonedShards;
 
     /** Whether the space of replaced shards was needed at once. */
     public final Set<Boolean> neededSpace = new HashSet<>();
@@ -150,6 +157,17 @@ public final class FakeCatalogue implements BlobCatalogue {
         return shards.stream()
                 .filter(shard -> old.contains(shard) && !referred.contains(shard))
                 .collect(Collectors.toSet());
+    }
+
+    @Override
+    public long settleAbandonedShards(DriveId drive, long swept) {
+        abandonedShards -= swept;
+        return abandonedShards;
+    }
+
+    @Override
+    public void noteIntact(BlobId blob, List<ShardId> shards) {
+        intact.addAll(shards);
     }
 
     private static BlobLayout with(BlobLayout layout, Map<Integer, ShardPlacement> shards) {

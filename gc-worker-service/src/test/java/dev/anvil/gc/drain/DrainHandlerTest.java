@@ -184,11 +184,6 @@ class DrainHandlerTest {
         }
 
         @Override
-        public void noteDamage(BlobId blob, List<Integer> slots, String reason) {
-            throw new AssertionError("unexpected report of damage");
-        }
-
-        @Override
         public int noteBroken(DriveId drive, List<ShardId> shards, String reason) {
             throw new AssertionError("unexpected report of corrupt shards");
         }

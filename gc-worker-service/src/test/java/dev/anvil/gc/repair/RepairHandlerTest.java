@@ -181,6 +181,20 @@ class RepairHandlerTest {
     }
 
     @Test
+    void reportedDamageIsCheckedEvenIfAnotherShardIsMissing() throws InterruptedException {
+        BlobLayout blob = without(store(), 3);
+        catalogue.blobs.put(blob.blob(), new BlobStatus.Live(blob, 1, true));
+        damaged.put(1, ShardFailure.CORRUPT);
+
+        repair(blob.blob());
+
+        assertThat(rebuilt).containsExactly(1, 3);
+        assertThat(catalogue.intact)
+                .hasSize(4)
+                .doesNotContain(blob.shard(1).orElseThrow().shard());
+    }
+
+    @Test
     void neverDeletesAnything() throws InterruptedException {
         BlobLayout blob = catalogue.live(store());
         damaged.put(1, ShardFailure.CORRUPT);

@@ -58,7 +58,8 @@ class OrphanedShardSweepTest {
         assertThatThrownBy(() -> sweep.sweep(drive, () -> true))
                 .isInstanceOf(TooManyUnknownShardsException.class)
                 .hasMessageContaining("4 of the 104")
-                .hasMessageContaining("nothing was deleted");
+                .hasMessageContaining("they are kept")
+                .hasMessageContaining("for good");
 
         assertThat(drives.on(drive)).hasSize(104);
     }
@@ -84,6 +85,29 @@ class OrphanedShardSweepTest {
                 .hasMessageContaining("4 of the 14");
 
         assertThat(drives.on(drive)).hasSize(514);
+    }
+
+    @Test
+    void emptiesADriveWhoseShardsWereRepairedWhileItWasAway() throws InterruptedException {
+        referred(10);
+        orphans(350);
+        catalogue.abandonedShards = 350;
+
+        assertThat(sweep.sweep(drive, () -> true)).isEqualTo(350);
+
+        assertThat(drives.on(drive)).hasSize(10);
+        assertThat(catalogue.abandonedShards).as("the allowance is used up").isZero();
+    }
+
+    @Test
+    void stopsIfRepairsDoNotExplainTheGarbage() {
+        orphans(54);
+        catalogue.abandonedShards = 50;
+
+        assertThatThrownBy(() -> sweep.sweep(drive, () -> true)).isInstanceOf(TooManyUnknownShardsException.class);
+
+        assertThat(drives.on(drive)).hasSize(54);
+        assertThat(catalogue.abandonedShards).isEqualTo(50);
     }
 
     @Test

@@ -10,10 +10,12 @@ import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.CatalogueIdAndEpoch;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -59,6 +61,7 @@ public final class BlobPlacementStore {
         Map<BlobId, BlobStatus> found = new HashMap<>();
         database.statement(jdbc -> jdbc.sql("""
                         select blob_id, state, placement_version, case when state <> 3 then pack_blob(blob) end as packed,
+                            damaged_shards,
                             case when state = 2 then ceil(1000 * greatest(
                                 extract(epoch from dead_at + :delay::interval - clock_timestamp()),
                                 -- A task for a kept blob can come from a restored queue, or from the earlier release.
@@ -77,15 +80,22 @@ public final class BlobPlacementStore {
     private static BlobStatus status(ResultSet row) throws SQLException {
         int state = row.getInt("state");
         return switch (state) {
-            case 1 ->
-                new BlobStatus.Live(
-                        BlobLayoutParser.parseBlob(row.getBytes("packed")), row.getInt("placement_version"));
+            case 1 -> live(row);
             case 2 ->
                 new BlobStatus.Dead(
                         BlobLayoutParser.parseBlob(row.getBytes("packed")), Duration.ofMillis(row.getLong("wait")));
             case 3 -> new BlobStatus.Unknown();
             default -> throw new IllegalStateException("unknown state of a blob: " + state);
         };
+    }
+
+    private static BlobStatus.Live live(ResultSet row) throws SQLException {
+        BlobLayout layout = BlobLayoutParser.parseBlob(row.getBytes("packed"));
+        Array reports = row.getArray("damaged_shards");
+        List<UUID> reported = reports == null ? List.of() : List.of((UUID[]) reports.getArray());
+        boolean damaged = layout.shards().values().stream()
+                .anyMatch(shard -> reported.contains(shard.shard().value()));
+        return new BlobStatus.Live(layout, row.getInt("placement_version"), damaged);
     }
 
     /**
@@ -209,7 +219,7 @@ public final class BlobPlacementStore {
     /** The live blobs after {@code after} and up to {@code last}, ordered by id. */
     public List<BlobStatus> liveBlobs(BlobId after, BlobId last, int limit) {
         return database.list((row, _) -> status(row), """
-                        select state, placement_version, pack_blob(blob) as packed from blob
+                        select state, placement_version, damaged_shards, pack_blob(blob) as packed from blob
                         where state = 1 and blob_id > ? and blob_id <= ? order by blob_id limit ?""", after.value(), last.value(), limit);
     }
 
@@ -227,6 +237,26 @@ public final class BlobPlacementStore {
                 drive.value(),
                 shards.stream().map(ShardId::value).toArray(UUID[]::new),
                 SqlValues.interval(DAMAGE_REPORT_INTERVAL));
+    }
+
+    /** Withdraws the reports of damage for shards that were read completely. */
+    public void noteIntactShards(BlobId blob, List<ShardId> shards) {
+        requireAtMost(RedundancyScheme.MAX_SHARDS, shards.size(), "shards");
+        UUID[] ids = shards.stream().map(ShardId::value).toArray(UUID[]::new);
+        database.update("""
+                update blob set damaged_shards = array(select unnest(damaged_shards) except select unnest(?::uuid[]))
+                where blob_id = ? and damaged_shards && ?::uuid[]""", ids, blob.value(), ids);
+    }
+
+    /** Returns how many shards repairs have left behind on the drive, after subtracting the swept ones. */
+    public long settleAbandonedShards(DriveId drive, long swept) {
+        if (swept < 0) {
+            throw ServiceFailure.invalid("the number of swept shards must not be negative: " + swept);
+        }
+        return database.value(Long.class, """
+                with settled as (
+                    update abandoned_shards set shards = greatest(0, shards - ?) where drive_id = ? returning shards)
+                select coalesce(max(shards), 0) from settled""", swept, drive.value());
     }
 
     /** Placements of the live blobs after the given one, ordered by id. */

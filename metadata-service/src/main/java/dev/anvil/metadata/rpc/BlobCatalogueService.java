@@ -38,11 +38,15 @@ import dev.anvil.metadata.v1.NoteBrokenShardsRequest;
 import dev.anvil.metadata.v1.NoteBrokenShardsResponse;
 import dev.anvil.metadata.v1.NoteDamageRequest;
 import dev.anvil.metadata.v1.NoteDamageResponse;
+import dev.anvil.metadata.v1.NoteIntactShardsRequest;
+import dev.anvil.metadata.v1.NoteIntactShardsResponse;
 import dev.anvil.metadata.v1.NoteSeenEpochRequest;
 import dev.anvil.metadata.v1.ObjectOfBlobs;
 import dev.anvil.metadata.v1.ReplaceShardsRequest;
 import dev.anvil.metadata.v1.ReplaceShardsResponse;
 import dev.anvil.metadata.v1.ResumeSweepRequest;
+import dev.anvil.metadata.v1.SettleAbandonedShardsRequest;
+import dev.anvil.metadata.v1.SettleAbandonedShardsResponse;
 import dev.anvil.metadata.v1.SwapShardRequest;
 import dev.anvil.metadata.v1.SwapShardResponse;
 import dev.anvil.metadata.v1.SweepState;
@@ -180,6 +184,20 @@ final class BlobCatalogueService extends UnaryGrpcService {
                 noted,
                 request.getReason());
         return NoteBrokenShardsResponse.newBuilder().setNoted(noted).build();
+    }
+
+    NoteIntactShardsResponse noteIntactShards(NoteIntactShardsRequest request) {
+        blobs.noteIntactShards(
+                read(request.getBlobId(), IdBytesConverter::blob),
+                read(request.getShardIdsList(), IdBytesConverter::shards));
+        return NoteIntactShardsResponse.getDefaultInstance();
+    }
+
+    SettleAbandonedShardsResponse settleAbandonedShards(SettleAbandonedShardsRequest request) {
+        long remaining = blobs.settleAbandonedShards(read(request.getDriveId(), DriveId::parse), request.getSwept());
+        return SettleAbandonedShardsResponse.newBuilder()
+                .setRemaining(remaining)
+                .build();
     }
 
     ListPlacementsResponse listPlacements(ListPlacementsRequest request) {

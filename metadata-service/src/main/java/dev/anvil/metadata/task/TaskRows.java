@@ -194,21 +194,36 @@ final class TaskRows {
     }
 
     /**
-     * Skips existing tasks, because a relay may pass on an entry twice. Also skips a repair if one of the same blob is
-     * pending, because damage is reported again until it is repaired. A running repair may have missed the new damage.
+     * Skips existing tasks, because a relay may pass on an entry twice. A blob has only one repair task, because
+     * the census requests it again until the blob is repaired. Such a request brings a waiting task forward, and
+     * restarts a dead letter.
      */
     void insert(RegionName region, List<OutboxEntry> entries) {
         jdbc.sql("""
+                        with entry as materialized (
+                            select entry.*, case when type = 2 then (
+                                select task_id from task
+                                where task.type = 2 and region = ? and task.subject = entry.subject limit 1) end as known
+                            from unnest(?::smallint[], ?::smallint[], ?::text[], ?::bigint[], ?::timestamptz[])
+                                as entry (type, priority, subject, outbox_id, due)
+                        ), repeated as (
+                            update task set
+                                attempts = case when state = 'DEAD_LETTER' then 0 else attempts end,
+                                state = 'PENDING',
+                                due = least(due, (select min(due) from entry where known = task_id))
+                            where task_id = any (array(
+                                select idle.task_id from entry, lateral (
+                                    select task_id from task
+                                    where task_id = known and lease_until is null
+                                        and (state = 'DEAD_LETTER' or task.due > entry.due)
+                                    for update skip locked) as idle
+                                where known is not null))
+                        )
                         insert into task (type, priority, region, subject, outbox_id, due, created)
                         select distinct on (type, subject, case when type <> 2 then outbox_id end)
                             type, priority, ?, subject, outbox_id, due, now()
-                        from unnest(?::smallint[], ?::smallint[], ?::text[], ?::bigint[], ?::timestamptz[])
-                            as entry (type, priority, subject, outbox_id, due)
-                        where type <> 2 or not exists (
-                            select from task
-                            where task.type = 2 and region = ? and task.subject = entry.subject and state = 'PENDING'
-                            -- Otherwise a plan for an empty queue would read all pending repairs.
-                            offset 0)
+                        from entry where known is null
+                        order by type, subject, case when type <> 2 then outbox_id end, due
                         on conflict do nothing""")
                 .params(
                         region.value(),

@@ -9,6 +9,7 @@ import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.AuditLogGrpc;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc;
 import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
@@ -44,6 +45,7 @@ class MalformedRequestsIT {
             AuditLogGrpc.getServiceDescriptor(),
             BlobCatalogueGrpc.getServiceDescriptor(),
             BucketCatalogueGrpc.getServiceDescriptor(),
+            CensusCatalogueGrpc.getServiceDescriptor(),
             ObjectCatalogueGrpc.getServiceDescriptor(),
             RegionCatalogueGrpc.getServiceDescriptor(),
             TaskQueueGrpc.getServiceDescriptor(),

@@ -6,6 +6,7 @@ import dev.anvil.catalogue.queue.Task;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.ServedDatabase;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.task.TaskState;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.testkit.Seed;
 import java.sql.Timestamp;
@@ -132,7 +133,7 @@ class TaskCostIT {
     }
 
     @Test
-    void repairIsInsertedOnceWhileItIsPending() {
+    void blobHasOnlyOneRepairTask() {
         RegionName region = new RegionName("repairs-1");
         ROWS.insert(region, List.of(repair("damaged"), repair("damaged"), repair("other")));
         ROWS.insert(region, List.of(repair("damaged")));
@@ -142,9 +143,25 @@ class TaskCostIT {
 
         ROWS.insert(region, List.of(repair("damaged")));
         assertThat(ROWS.lease(region, WORKER, SOME, TERM.length(), 3, false))
-                .as("the running repair may have missed the new damage")
-                .extracting(Task::subject)
-                .containsExactly("damaged");
+                .as("the repair is running")
+                .isEmpty();
+    }
+
+    @Test
+    void repeatedRepairRestartsItsPostponedOrDeadTask() {
+        RegionName region = new RegionName("repairs-2");
+        ROWS.insert(region, List.of(repair("damaged")));
+        Task task = ROWS.lease(region, WORKER, SOME, TERM.length(), 3, false).getFirst();
+        for (TaskState state : List.of(TaskState.PENDING, TaskState.DEAD_LETTER)) {
+            int attempts = state == TaskState.PENDING ? 0 : 3;
+            ROWS.release(new LeaseId(task.id(), task.fence()), state, attempts, Duration.ofDays(1), "no drive");
+
+            ROWS.insert(region, List.of(repair("damaged")));
+
+            List<Task> leased = ROWS.lease(region, WORKER, SOME, TERM.length(), 3, false);
+            assertThat(leased).extracting(Task::id).containsExactly(task.id());
+            task = leased.getFirst();
+        }
     }
 
     private static OutboxEntry repair(String blob) {

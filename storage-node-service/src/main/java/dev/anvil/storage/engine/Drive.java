@@ -49,6 +49,7 @@ public final class Drive implements AutoCloseable {
     private final DriveSettings settings;
     private final ReentrantLock lock = new ReentrantLock();
     private final ShardIndex index;
+    private final ShardListing listing;
     private final DriveHealth health;
     private final PreallocatedSegmentPool spares;
     private final SegmentLog log;
@@ -94,6 +95,7 @@ public final class Drive implements AutoCloseable {
             throws IOException {
         this.disk = disk;
         this.index = index;
+        this.listing = new ShardListing(index);
         this.superblocks = new SuperblockStore(disk);
         this.superblock = superblock;
         this.storedSuperblock = superblock;
@@ -301,7 +303,7 @@ public final class Drive implements AutoCloseable {
      * @param after the last shard of the previous page
      */
     public List<SealedShard> list(Optional<ShardId> after, int limit) {
-        return index.page(after.orElse(null), limit);
+        return listing.page(after.orElse(null), limit);
     }
 
     /** Returns the shards that are missing or corrupt. */

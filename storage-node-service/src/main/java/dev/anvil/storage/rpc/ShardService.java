@@ -172,6 +172,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     public void listCorruptShards(ListCorruptShardsRequest request, StreamObserver<ListCorruptShardsResponse> out) {
         handle(out, () -> {
             Drive drive = drive(request.getDriveId());
+            IdProtoConverter.stamp(request.getCatalogue()).ifPresent(drive::requireCatalogue);
             ListCorruptShardsResponse.Builder response = ListCorruptShardsResponse.newBuilder()
                     .setEpoch(drive.superblock().epoch());
             drive.corrupt(DEFAULT_PAGE).forEach(shard -> response.addShardIds(IdProtoConverter.bytes(shard)));

@@ -148,7 +148,7 @@ class ShardIndexTest {
         }
     }
 
-    private static ShardRecordLocations randomRecords(SplittableRandom random) {
+    static ShardRecordLocations randomRecords(SplittableRandom random) {
         if (random.nextBoolean()) {
             return ShardRecordLocations.ofSingle(random.nextInt(1000), randomLocation(random));
         }

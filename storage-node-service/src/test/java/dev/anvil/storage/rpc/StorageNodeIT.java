@@ -309,6 +309,13 @@ class StorageNodeIT {
                         .readShard(read.setCatalogue(theirs).build())
                         .next())
                 .satisfies(e -> reasonIs(e, "SHARD_FAILURE_DRIVE_FOREIGN"));
+        assertThatThrownBy(() -> node.blocking()
+                        .listCorruptShards(ListCorruptShardsRequest.newBuilder()
+                                .setDriveId(drive)
+                                .setCatalogue(theirs)
+                                .build()))
+                .as("the epoch means nothing to another catalogue")
+                .satisfies(e -> reasonIs(e, "SHARD_FAILURE_DRIVE_FOREIGN"));
 
         ListShardsRequest.Builder list = ListShardsRequest.newBuilder().setDriveId(drive);
         assertThat(node.blocking()

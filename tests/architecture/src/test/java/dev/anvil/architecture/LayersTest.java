@@ -43,6 +43,7 @@ class LayersTest {
                 "dev.anvil.catalogue.listing",
                 "dev.anvil.catalogue.multipart",
                 "dev.anvil.catalogue.queue",
+                "dev.anvil.catalogue.redundancy",
                 "dev.anvil.storage.engine..",
                 "dev.anvil.membership.view..",
                 "dev.anvil.membership.gossip..",

@@ -14,8 +14,13 @@ public sealed interface BlobStatus {
      * A blob that is referenced.
      *
      * @param placementVersion changes whenever the location of a shard changes
+     * @param damaged whether one of its present shards was reported as corrupt or missing
      */
-    record Live(BlobLayout layout, int placementVersion) implements Known {}
+    record Live(BlobLayout layout, int placementVersion, boolean damaged) implements Known {
+        public Live(BlobLayout layout, int placementVersion) {
+            this(layout, placementVersion, false);
+        }
+    }
 
     /**
      * A blob that is not referenced and never will be again.

@@ -102,6 +102,7 @@ public final class BlobProtoConverter {
                 message.setState(BlobState.BLOB_STATE_LIVE)
                         .setLayout(message(live.layout()))
                         .setPlacementVersion(live.placementVersion())
+                        .setDamaged(live.damaged())
                         .build();
             case BlobStatus.Dead dead ->
                 message.setState(BlobState.BLOB_STATE_DEAD)
@@ -115,7 +116,8 @@ public final class BlobProtoConverter {
 
     public static BlobStatus status(dev.anvil.metadata.v1.BlobStatus message) {
         return switch (message.getState()) {
-            case BLOB_STATE_LIVE -> new BlobStatus.Live(layout(message.getLayout()), message.getPlacementVersion());
+            case BLOB_STATE_LIVE ->
+                new BlobStatus.Live(layout(message.getLayout()), message.getPlacementVersion(), message.getDamaged());
             case BLOB_STATE_DEAD ->
                 new BlobStatus.Dead(layout(message.getLayout()), Duration.ofMillis(message.getReclaimableInMillis()));
             case BLOB_STATE_UNKNOWN -> new BlobStatus.Unknown();

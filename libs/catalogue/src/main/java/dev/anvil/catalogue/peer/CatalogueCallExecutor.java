@@ -46,6 +46,18 @@ public final class CatalogueCallExecutor {
         return callOnce(() -> call.apply(stub.withDeadlineAfter(wait.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS)));
     }
 
+    /** Executes a call once. Returns empty if the service is of an earlier release, which lacks the method. */
+    public static <T> Optional<T> callIfImplemented(Supplier<T> call) {
+        try {
+            return Optional.of(call.get());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                return Optional.empty();
+            }
+            throw GrpcStatusConverter.fromStatus(e);
+        }
+    }
+
     /** Executes an idempotent call, with repetitions. */
     public static <T> T callWithRetries(Supplier<T> call) {
         return callWithRetries(call, BUDGET);

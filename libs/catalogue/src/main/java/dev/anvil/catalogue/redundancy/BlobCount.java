@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.catalogue.redundancy;
 
 /** A number of blobs, and the size of their content without parity. */

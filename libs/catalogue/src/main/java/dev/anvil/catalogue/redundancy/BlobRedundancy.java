@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.catalogue.redundancy;
 
 import java.time.Duration;
@@ -22,7 +21,7 @@ public record BlobRedundancy(
         double countedShare,
         long repairedBlobs,
         Optional<Duration> repairTimeLeft) {
-    /** Whether a blob has all its shards, and otherwise what happens next. */
+    /** Whether a blob has all its shards, and otherwise what happens next. The catalogue stores the order. */
     public enum Condition {
         COMPLETE,
         /** A repair is running or will follow. */

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 /** How many failures the stored blobs survive: the state of the drives, and the result of counting the blobs. */
 @NullMarked
 package dev.anvil.catalogue.redundancy;

@@ -1,0 +1,187 @@
+package dev.anvil.metadata.census;
+
+import dev.anvil.catalogue.redundancy.BlobCount;
+import dev.anvil.catalogue.redundancy.BlobIdRange;
+import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
+import dev.anvil.catalogue.redundancy.BlobRedundancy.Group;
+import dev.anvil.catalogue.redundancy.DriveTopology;
+import dev.anvil.catalogue.redundancy.Tolerance;
+import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.model.DriveId;
+import java.nio.ByteBuffer;
+import java.sql.Array;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Reads blobs and adds up what they survive with the given drives. */
+final class BlobTally {
+    private static final String COLUMNS =
+            "blob_id, state, placement, data, length, damaged_shards, placement_version, repair_noted";
+    private static final int PAGE = 2_000;
+    private static final int SLOT_BYTES = 32;
+    private static final List<Condition> CONDITIONS = List.of(Condition.values());
+
+    private final Map<DriveId, DriveTopology.Member> readable;
+    private final Set<DriveId> lost;
+    private final long writableDrives;
+    private final Consumer<RepairWindow.Candidate> repairs;
+    private final Map<Integer, BlobCount> groups = new TreeMap<>();
+    private final Set<DriveId> neededDrives = new HashSet<>();
+    private int rows;
+
+    /** @param repairs receives the blobs for which a repair could achieve something */
+    BlobTally(DriveTopology topology, Consumer<RepairWindow.Candidate> repairs) {
+        this.readable = topology.byId();
+        this.lost = topology.lost();
+        this.writableDrives = topology.readable().stream()
+                .filter(DriveTopology.Member::writable)
+                .count();
+        this.repairs = repairs;
+    }
+
+    /** Returns false if it has stopped because this tally has read {@code maxRows} rows. */
+    boolean addRange(JdbcClient jdbc, BlobIdRange range, int maxRows) {
+        return addPages(
+                jdbc.sql("select " + COLUMNS
+                                + " from blob where blob_id > :after and blob_id <= :last order by blob_id limit :page")
+                        .param("last", range.last().value()),
+                range.after().value(),
+                maxRows);
+    }
+
+    /** Like {@link #addRange}, for the blobs that have changed since their ranges were counted. */
+    boolean addChanged(JdbcClient jdbc, int maxRows) {
+        return addPages(jdbc.sql("""
+                select found.*
+                from (select distinct blob_id as id from changed_blob where blob_id > :after order by id) as changed,
+                    lateral (select %s from blob where blob_id = id offset 0) as found
+                order by id limit :page""".formatted(COLUMNS)), new UUID(0, 0), maxRows);
+    }
+
+    private boolean addPages(JdbcClient.StatementSpec query, UUID start, int maxRows) {
+        UUID after = start;
+        while (rows < maxRows) {
+            int limit = Math.min(PAGE, maxRows - rows);
+            List<UUID> page = query.param("after", after)
+                    .param("page", limit)
+                    .query((row, _) -> add(row))
+                    .list();
+            rows += page.size();
+            if (page.size() < limit) {
+                return true;
+            }
+            after = page.getLast();
+        }
+        return false;
+    }
+
+    private UUID add(ResultSet row) throws SQLException {
+        UUID id = row.getObject("blob_id", UUID.class);
+        if (row.getShort("state") != 1) {
+            return id;
+        }
+        Array damaged = row.getArray("damaged_shards");
+        Shards shards =
+                examine(row.getBytes("placement"), damaged == null ? List.of() : List.of((UUID[]) damaged.getArray()));
+        int needed = row.getShort("data");
+        long length = row.getLong("length");
+        Condition condition = condition(shards, needed);
+        groups.merge(key(Tolerance.of(shards.intact(), needed), condition), new BlobCount(1, length), BlobCount::plus);
+        // The reports that make a blob unreadable may be wrong, which a repair finds out.
+        if (condition == Condition.REPAIRING || shards.damaged() > 0) {
+            repairs.accept(new RepairWindow.Candidate(
+                    id,
+                    row.getInt("placement_version"),
+                    length,
+                    shards.intact().size() - needed,
+                    SqlValues.instantOrNull(row, "repair_noted")));
+        }
+        return id;
+    }
+
+    /** @param lost the shards that were never written, or are on lost drives */
+    private record Shards(List<DriveTopology.Member> intact, int damaged, int lost, int absent) {}
+
+    /** Reads the format of {@code ShardPlacementCodec}, without its map for each blob. */
+    private Shards examine(byte[] placement, List<UUID> damagedShards) {
+        int slots = placement.length / SLOT_BYTES;
+        List<DriveTopology.Member> intact = new ArrayList<>(slots);
+        int damaged = 0;
+        int absent = 0;
+        for (ByteBuffer bytes = ByteBuffer.wrap(placement); bytes.hasRemaining(); ) {
+            DriveId id = new DriveId(new UUID(bytes.getLong(), bytes.getLong()));
+            UUID shard = new UUID(bytes.getLong(), bytes.getLong());
+            if (shard.getMostSignificantBits() == 0) {
+                continue;
+            }
+            DriveTopology.Member drive = readable.get(id);
+            if (drive == null) {
+                neededDrives.add(id);
+                absent += lost.contains(id) ? 0 : 1;
+            } else if (damagedShards.contains(shard)) {
+                damaged++;
+            } else {
+                intact.add(drive);
+            }
+        }
+        return new Shards(intact, damaged, slots - intact.size() - damaged - absent, absent);
+    }
+
+    private Condition condition(Shards shards, int needed) {
+        if (shards.intact().size() < needed) {
+            return Condition.UNREADABLE;
+        }
+        if (shards.damaged() + shards.lost() == 0) {
+            return shards.absent() == 0 ? Condition.COMPLETE : Condition.DRIVE_ABSENT;
+        }
+        long targets = writableDrives;
+        for (DriveTopology.Member occupied : shards.intact()) {
+            targets -= occupied.writable() ? 1 : 0;
+        }
+        return targets > 0 ? Condition.REPAIRING : Condition.NO_TARGET;
+    }
+
+    /** One byte for each number, so that the weakest groups have the lowest keys. */
+    private static int key(Tolerance survives, Condition condition) {
+        return (survives.disks() << 24)
+                | ((survives.nodes() & 0xff) << 16)
+                | ((survives.zones() & 0xff) << 8)
+                | CONDITIONS.indexOf(condition);
+    }
+
+    static Group group(int key, BlobCount count) {
+        return new Group(
+                new Tolerance(key >> 24, (byte) (key >> 16), (byte) (key >> 8)), CONDITIONS.get(key & 0xff), count);
+    }
+
+    /** Returns the histogram by the keys that {@link #group} understands. */
+    Map<Integer, BlobCount> groups() {
+        return groups;
+    }
+
+    long blobs(Predicate<Condition> filter) {
+        return groups.entrySet().stream()
+                .map(entry -> group(entry.getKey(), entry.getValue()))
+                .filter(group -> filter.test(group.condition()))
+                .mapToLong(group -> group.count().blobs())
+                .sum();
+    }
+
+    Set<DriveId> neededDrives() {
+        return neededDrives;
+    }
+
+    int rows() {
+        return rows;
+    }
+}

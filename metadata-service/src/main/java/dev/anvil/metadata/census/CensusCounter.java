@@ -1,0 +1,181 @@
+package dev.anvil.metadata.census;
+
+import dev.anvil.catalogue.redundancy.BlobCount;
+import dev.anvil.catalogue.redundancy.BlobIdRange;
+import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
+import dev.anvil.catalogue.redundancy.CensusStep;
+import dev.anvil.catalogue.redundancy.DriveTopology;
+import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.model.BlobId;
+import dev.anvil.model.DriveId;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/**
+ * Keeps the counts of the ranges up to date, and requests the repairs that it finds. A range is counted in one
+ * transaction under its row lock, so any number of callers can work at the same time, and a crash loses nothing.
+ */
+public final class CensusCounter {
+    private final RegionalDatabase database;
+    private final int rangeRows;
+    private final Duration stepTime;
+    private final RepairWindow window;
+
+    private record DueRange(UUID after, Instant counted) {}
+
+    private record LockedRange(BlobIdRange ids, @Nullable UUID topology, Instant now) {}
+
+    /** @param stepTime after this time, a step begins no further range */
+    CensusCounter(RegionalDatabase database, int rangeRows, Duration stepTime) {
+        this.database = database;
+        this.rangeRows = rangeRows;
+        this.stepTime = stepTime;
+        this.window = new RepairWindow(rangeRows);
+    }
+
+    /** A step that only records the lost drives, and returns those of all callers. */
+    public CensusStep shareLosses(DriveTopology reported) {
+        return new CensusStep(false, true, store(reported).present().lost(), Set.of(), false);
+    }
+
+    private CensusTopologies store(DriveTopology reported) {
+        CensusTopologies topologies = database.statement(jdbc -> CensusTopologies.load(jdbc, reported));
+        topologies.store(database);
+        return topologies;
+    }
+
+    public CensusStep advance(DriveTopology reported) {
+        CensusTopologies topologies = store(reported);
+        database.call("select split_census_ranges(?)", rangeRows);
+        UUID settledBound = database.value(UUID.class, "select settled_blob_bound()");
+        Iterator<DueRange> due = database.list(
+                        (row, _) ->
+                                new DueRange(row.getObject("after_id", UUID.class), SqlValues.instant(row, "counted")),
+                        "select * from due_census_ranges(?, ?, ?, ?)",
+                        topologies.id(),
+                        topologies.equivalent(),
+                        settledBound,
+                        database.statement(window::needsRefill))
+                .iterator();
+        long start = System.nanoTime();
+        boolean counted = false;
+        while (due.hasNext() && (!counted || System.nanoTime() - start < stepTime.toNanos())) {
+            DueRange range = due.next();
+            counted |= database.transaction(jdbc -> count(jdbc, range, topologies, settledBound));
+        }
+        return finishStep(topologies, counted, due.hasNext());
+    }
+
+    /** Returns false if another caller has taken the range. */
+    private boolean count(JdbcClient jdbc, DueRange due, CensusTopologies topologies, UUID settledBound) {
+        LockedRange range = jdbc.sql("select after_id, last_id, topology, now() from begin_count(?, ?::timestamptz, ?)")
+                .params(due.after(), due.counted().toString(), rangeRows)
+                .query((row, _) ->
+                        new LockedRange(ids(row), row.getObject("topology", UUID.class), SqlValues.instant(row, "now")))
+                .optional()
+                .orElse(null);
+        if (range == null) {
+            return false;
+        }
+        List<RepairWindow.Candidate> repairs = new ArrayList<>();
+        BlobTally tally = new BlobTally(topologies.present(), repairs::add);
+        // A larger range stays without a topology, and the next step splits it.
+        boolean isWhole = tally.addRange(jdbc, range.ids(), 2 * rangeRows);
+        RepairWindow.Occupancy occupancy = window.request(
+                jdbc,
+                range.ids(),
+                repairs,
+                topologies.id().equals(range.topology()) ? due.counted() : null,
+                range.now());
+        Map<Integer, BlobCount> groups = tally.groups();
+        jdbc.sql("""
+                        update census_range set
+                            settled = :whole and last_id < :bound, row_count = case when last_id < :bound then :rows end,
+                            topology = case when :whole then :topology end, counted = now(),
+                            group_keys = :keys, group_blobs = :blobs, group_bytes = :bytes, degraded = :degraded,
+                            needed_drives = :needed, repairs = :repairs, window_places = :places,
+                            weakest_waiting = :weakest::integer
+                        where after_id = :after""")
+                .param("whole", isWhole)
+                .param("bound", settledBound)
+                .param("rows", tally.rows())
+                .param("topology", topologies.id())
+                .param("keys", groups.keySet().toArray(Integer[]::new))
+                .param(
+                        "blobs",
+                        groups.values().stream().mapToLong(BlobCount::blobs).toArray())
+                .param(
+                        "bytes",
+                        groups.values().stream().mapToLong(BlobCount::bytes).toArray())
+                .param("degraded", tally.blobs(condition -> condition != Condition.COMPLETE) > 0)
+                .param(
+                        "needed",
+                        tally.neededDrives().stream().map(DriveId::value).toArray(UUID[]::new))
+                .param("repairs", tally.blobs(condition -> condition == Condition.REPAIRING))
+                .param("places", occupancy.places())
+                .param("weakest", occupancy.weakestWaiting())
+                .param("after", due.after())
+                .update();
+        return true;
+    }
+
+    /** Records the progress of the repairs. */
+    private CensusStep finishStep(CensusTopologies topologies, boolean counted, boolean ranOutOfTime) {
+        return database.statement(jdbc -> jdbc.sql("""
+                        with total as (
+                            select sum(repairs) as repairs, bool_and(is_current(r, ?, ?)) as complete from census_range r
+                        ), progress as (
+                            update census set
+                                most_repairs = repairs,
+                                repair_started = case when repairs > 0 then coalesce(repair_started, now()) end
+                            from total
+                            where repairs > most_repairs or repairs = 0 and complete and repair_started is not null
+                        )
+                        select *, array(select distinct unnest(needed_drives) from census_range where degraded) as needed
+                        from total""")
+                .param(topologies.id())
+                .param(topologies.equivalent())
+                .query((row, _) -> new CensusStep(
+                        ranOutOfTime || (counted && !row.getBoolean("complete")),
+                        !counted && row.getLong("repairs") == 0,
+                        topologies.present().lost(),
+                        Stream.of((UUID[]) row.getArray("needed").getArray())
+                                .map(DriveId::new)
+                                .collect(Collectors.toSet()),
+                        row.getBoolean("complete")))
+                .single());
+    }
+
+    /** Returns the range that has waited longest for its comparison with the drives, if it has for this interval. */
+    public Optional<BlobIdRange> takeAuditRange(Duration interval) {
+        return database.statement(jdbc -> jdbc.sql("""
+                        update census_range set audited = now()
+                        where after_id = (
+                            select after_id from census_range
+                            where audited not between now() - ?::interval and clock_timestamp()
+                            order by audited limit 1 for update skip locked)
+                        returning after_id, last_id""")
+                .param(SqlValues.interval(interval))
+                .query((row, _) -> ids(row))
+                .optional());
+    }
+
+    static BlobIdRange ids(ResultSet row) throws SQLException {
+        return new BlobIdRange(
+                new BlobId(row.getObject("after_id", UUID.class)), new BlobId(row.getObject("last_id", UUID.class)));
+    }
+}

@@ -1,0 +1,399 @@
+package dev.anvil.metadata.census;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.anvil.catalogue.WritePreconditions;
+import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.catalogue.redundancy.BlobCount;
+import dev.anvil.catalogue.redundancy.BlobRedundancy;
+import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
+import dev.anvil.catalogue.redundancy.BlobRedundancy.Group;
+import dev.anvil.catalogue.redundancy.CensusStep;
+import dev.anvil.catalogue.redundancy.DriveTopology;
+import dev.anvil.catalogue.redundancy.DriveTopology.Member;
+import dev.anvil.catalogue.redundancy.Tolerance;
+import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.DriveId;
+import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardPlacement;
+import dev.anvil.testkit.Seed;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Nine drives on three nodes, with ranges and a window of eight blobs. */
+class CensusIT {
+    private static final RegionalCatalogue CATALOGUE = new RegionalCatalogue();
+    private static final int RANGE = 8;
+    private static final RedundancyScheme SCHEME = new RedundancyScheme(4, 2);
+
+    /** Two drives of each node. */
+    private static final List<Integer> SPREAD = List.of(0, 1, 3, 4, 6, 7);
+
+    private final BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
+    private final Map<Integer, Member> readable = new TreeMap<>();
+    private final Set<DriveId> lost = new HashSet<>();
+    private final CensusCounter counter = new CensusCounter(CATALOGUE.database, RANGE, Duration.ofHours(1));
+    private final CensusCounter slowCounter = new CensusCounter(CATALOGUE.database, RANGE, Duration.ZERO);
+    private final Instant start = Instant.now().minus(Duration.ofHours(2));
+    private int created;
+
+    @BeforeEach
+    void reset() {
+        sql("""
+                delete from blob; delete from outbox; delete from changed_blob; delete from abandoned_shards;
+                delete from census; insert into census default values;
+                with former as (delete from census_range returning *)
+                insert into census_range (after_id, last_id)
+                select min(after_id::text)::uuid, max(last_id::text)::uuid from former""");
+        IntStream.range(0, 9).forEach(drive -> connect(drive, true));
+    }
+
+    @AfterAll
+    static void close() {
+        CATALOGUE.close();
+    }
+
+    @Test
+    void emptyStoreReportsWhatNewBlobsGet() {
+        Tolerance expected = new Tolerance(4, 1, 0);
+        assertThat(new CensusReader(CATALOGUE.database, RANGE).read(topology(), Optional.of(expected)))
+                .isEqualTo(new BlobRedundancy(expected, List.of(), 1, 0, Optional.empty()));
+    }
+
+    @Test
+    void joinPromisesNothingForBlobsThatHaveNotMovedAndNeedsNoCount() {
+        readable.keySet().removeAll(Set.of(6, 7, 8));
+        put(30, List.of(0, 1, 2, 3, 4, 5));
+        countAll();
+        IntStream.range(6, 9).forEach(drive -> connect(drive, true));
+        put(1, SPREAD);
+
+        assertThat(read().isCounting()).isFalse();
+        assertThat(read().histogram())
+                .containsExactly(
+                        new Group(new Tolerance(2, 0, 0), Condition.COMPLETE, new BlobCount(30, 3_000)),
+                        new Group(new Tolerance(2, 1, 0), Condition.COMPLETE, new BlobCount(1, 100)));
+    }
+
+    @Test
+    void shardThatADrainHasMovedCountsAtOnce() {
+        BlobLayout blob = put(30, SPREAD).getFirst();
+        countAll();
+        assertThat(read().survives()).isEqualTo(new Tolerance(2, 1, 0));
+
+        CATALOGUE.blobs.replaceShards(
+                new BlobLayout(blob.blob(), 100, SCHEME, blob.unitBytes(), Map.of(5, shardOn(2))), 0, false);
+
+        assertThat(read().survives()).isEqualTo(new Tolerance(2, 0, 0));
+    }
+
+    @Test
+    void slowUploadWithFewerShardsCountsAtOnce() {
+        put(30, SPREAD);
+        countAll();
+
+        commit(start, SPREAD.subList(0, 5));
+
+        assertThat(read().survives()).isEqualTo(new Tolerance(1, 0, 0));
+        assertThat(read().degraded()).isEqualTo(new BlobCount(1, 100));
+    }
+
+    @Test
+    void rangeIsNotSettledWhileAnEarlierTransactionMayAddToIt() {
+        boolean holdsBack = CATALOGUE.database.transaction(jdbc -> {
+            UUID own = jdbc.sql("select late_blob_bound(now()) from pg_current_xact_id()")
+                    .query(UUID.class)
+                    .single();
+            await("the bound would have passed the transaction")
+                    .until(() -> CATALOGUE.database.value(
+                            Boolean.class, "select late_blob_bound(clock_timestamp() - interval '1 second') > ?", own));
+            return CompletableFuture.supplyAsync(
+                            () -> CATALOGUE.database.value(Boolean.class, "select settled_blob_bound() <= ?", own),
+                            Thread::startVirtualThread)
+                    .join();
+        });
+        assertThat(holdsBack).isTrue();
+    }
+
+    @Test
+    void failedDriveIsSubtractedUntilTheCountShowsThatItHadNoShards() {
+        put(30, SPREAD);
+        countAll();
+        readable.remove(2);
+
+        assertThat(read().isCounting()).isTrue();
+        assertThat(read().survives()).isEqualTo(new Tolerance(1, 0, 0));
+        countAll();
+        assertThat(read().isCounting()).isFalse();
+        assertThat(read().survives()).isEqualTo(new Tolerance(2, 1, 0));
+    }
+
+    @Test
+    void nothingIsPromisedWhileTooManyBlobsAreUncounted() {
+        put(30, SPREAD);
+        BlobRedundancy answer = new CensusReader(CATALOGUE.database, RANGE).read(topology(), Optional.empty());
+        assertThat(answer.survives()).isEqualTo(Tolerance.NONE);
+        assertThat(answer.isCounting()).isTrue();
+    }
+
+    @Test
+    void damagedShardsDoNotCountUntilTheyAreReplacedOrFoundIntact() {
+        BlobLayout blob = put(30, SPREAD).getFirst();
+        countAll();
+        IntStream.range(0, 3).forEach(slot -> damage(blob.shard(slot).orElseThrow()));
+        assertThat(read().in(Condition.UNREADABLE).blobs()).isOne();
+        countAll();
+        assertThat(read().survives()).isEqualTo(Tolerance.UNREADABLE);
+
+        assertThat(CATALOGUE.blobs.lookUp(List.of(blob.blob()))).containsValue(new BlobStatus.Live(blob, 0, true));
+
+        CATALOGUE.blobs.noteIntactShards(blob.blob(), List.of(ShardId.of(blob.blob(), 0)));
+        swap(blob.blob(), 1, 1);
+        countAll();
+
+        assertThat(read().survives().disks()).isOne();
+        assertThat(read().in(Condition.REPAIRING).blobs()).isOne();
+    }
+
+    @Test
+    void driveThatMayReturnCausesNoRepairs() {
+        put(30, SPREAD);
+        readable.remove(0);
+        assertThat(countAll().neededDrives()).containsExactly(drive(0));
+        assertThat(read().in(Condition.DRIVE_ABSENT).blobs()).isEqualTo(30);
+        assertThat(takeRequests()).isEmpty();
+    }
+
+    @Test
+    void repairContinuesAfterNoDriveWasWritableAndTheWorkerForgotTheLoss() {
+        put(30, SPREAD);
+        countAll();
+        lose(0);
+        slowCounter.advance(topology());
+        takeRequests().forEach(blob -> swap(blob, 0, 2));
+        IntStream.range(1, 9).forEach(drive -> connect(drive, false));
+        countAll();
+        assertThat(takeRequests()).isEmpty();
+        assertThat(read().in(Condition.NO_TARGET).blobs()).isEqualTo(22);
+
+        lost.clear();
+        connect(2, true);
+        countAll();
+        takeRequests().forEach(blob -> swap(blob, 0, 2));
+        countAll();
+        assertThat(read().repairedBlobs()).isEqualTo(RANGE);
+        assertThat(read().repairTimeLeft()).isPresent();
+        for (int window = 0; window < 2; window++) {
+            takeRequests().forEach(blob -> swap(blob, 0, 2));
+            countAll();
+        }
+
+        assertThat(read().degraded()).isEqualTo(BlobCount.ZERO);
+        assertThat(countAll().neededDrives()).isEmpty();
+        assertThat(CATALOGUE.blobs.settleAbandonedShards(drive(0), 10)).isEqualTo(20);
+    }
+
+    @Test
+    void lostTasksAreRequestedAgainAndDoNotBlockOtherRepairs() {
+        put(16, SPREAD);
+        lose(0);
+        countAll();
+        assertThat(takeRequests()).hasSize(RANGE);
+
+        sql("update blob set repair_noted = repair_noted - interval '1 hour'");
+        sql("update census_range set counted = counted - interval '1 hour'");
+        countAll();
+
+        assertThat(takeRequests()).hasSize(16);
+    }
+
+    @Test
+    void weakestBlobsOvertakeAllOthers() {
+        put(40, SPREAD);
+        BlobId weakest = put(1, List.of(0, 2, 3, 4, 6, 7)).getFirst().blob();
+        lose(0);
+        lose(2);
+        countAll();
+        CATALOGUE.repairs().stream().distinct().limit(RANGE / 2).forEach(blob -> swap(blob, 0, 5));
+        countAll();
+
+        assertThat(takeRequests()).startsWith(weakest).hasSize(RANGE + RANGE / 2);
+    }
+
+    @Test
+    void rangesOfDeletedBlobsAreMerged() {
+        put(40, SPREAD);
+        countAll();
+        sql("delete from blob");
+        for (int round = 0; round < 4; round++) {
+            sql("update census_range set topology = null");
+            countAll();
+        }
+        assertThat(CATALOGUE.database.value(Integer.class, "select count(*) from census_range"))
+                .isEqualTo(2);
+        assertThat(read().histogram()).isEmpty();
+    }
+
+    @Test
+    void eachRangeIsAuditedOnceInAnInterval() {
+        put(30, SPREAD);
+        countAll();
+        sql("update census_range set audited = now() - interval '2 hours'");
+        assertThat(Stream.generate(() -> counter.takeAuditRange(Duration.ofHours(1)))
+                        .limit(10)
+                        .flatMap(Optional::stream)
+                        .flatMap(range -> CATALOGUE.blobs.liveBlobs(range.after(), range.last(), 100).stream()))
+                .hasSize(30)
+                .doesNotHaveDuplicates();
+    }
+
+    /** The truth comes from trying every set of failures. */
+    @Test
+    void neverPromisesMoreThanIsTrueAndBecomesExact() {
+        Random random = Seed.random();
+        List<BlobId> blobs =
+                new ArrayList<>(put(30, SPREAD).stream().map(BlobLayout::blob).toList());
+        for (int step = 0; step < 120; step++) {
+            int drive = random.nextInt(9);
+            List<Integer> drives = new ArrayList<>(IntStream.range(0, 9).boxed().toList());
+            Collections.shuffle(drives, random);
+            switch (random.nextInt(8)) {
+                case 0 -> readable.remove(drive);
+                case 1 -> drives.forEach(any -> connect(any, true));
+                case 2 -> readable.put(drive, new Member(drive(drive), random.nextInt(9), random.nextInt(5), 0, true));
+                case 3 ->
+                    blobs.add(commit(start.plusSeconds(random.nextInt(40)), step < 60 ? SPREAD : drives.subList(0, 6))
+                            .blob());
+                case 4 -> swap(blobs.get(random.nextInt(30)), 0, step < 60 ? 2 : 5);
+                case 5 -> {
+                    countAll();
+                    assertThat(read().survives()).as("step %d", step).isEqualTo(truth(blobs));
+                }
+                default -> slowCounter.advance(topology());
+            }
+            Tolerance promised = read().survives();
+            assertThat(promised.min(truth(blobs))).as("step %d", step).isEqualTo(promised);
+        }
+    }
+
+    private Tolerance truth(List<BlobId> blobs) {
+        Map<DriveId, Member> members = topology().byId();
+        return CATALOGUE.blobs.lookUp(blobs).values().stream()
+                .map(blob -> ((BlobStatus.Live) blob)
+                        .layout().shards().values().stream()
+                                .map(shard -> members.get(shard.drive()))
+                                .filter(Objects::nonNull)
+                                .toList())
+                .distinct()
+                .map(drives -> new Tolerance(
+                        survived(drives, Member::disk), survived(drives, Member::node), survived(drives, Member::zone)))
+                .reduce(Tolerance::min)
+                .orElseThrow();
+    }
+
+    private static int survived(List<Member> drives, ToIntFunction<Member> domain) {
+        return IntStream.range(0, 1 << 9)
+                .filter(failed -> drives.stream()
+                                .filter(drive -> (failed & (1 << domain.applyAsInt(drive))) == 0)
+                                .count()
+                        < SCHEME.data())
+                .map(failed -> Integer.bitCount(failed) - 1)
+                .min()
+                .orElseThrow();
+    }
+
+    private CensusStep countAll() {
+        counter.advance(topology());
+        return counter.advance(topology());
+    }
+
+    private BlobRedundancy read() {
+        return new CensusReader(CATALOGUE.database, 1_000).read(topology(), Optional.empty());
+    }
+
+    /** Returns the blobs in the order in which workers would lease their tasks. */
+    private static List<BlobId> takeRequests() {
+        return CATALOGUE.database.list((row, _) -> BlobId.parse(row.getString(1)), """
+                with taken as (delete from outbox where type = 2 returning *)
+                select subject from taken group by subject order by min(due), subject""");
+    }
+
+    private DriveTopology topology() {
+        return new DriveTopology(List.copyOf(readable.values()), lost);
+    }
+
+    private void connect(int drive, boolean writable) {
+        readable.put(drive, new Member(drive(drive), drive, drive / 3, 0, writable));
+    }
+
+    private void lose(int drive) {
+        readable.remove(drive);
+        lost.add(drive(drive));
+    }
+
+    private List<BlobLayout> put(int blobs, List<Integer> drives) {
+        return IntStream.range(0, blobs)
+                .mapToObj(_ -> commit(start.plusSeconds(++created), drives))
+                .toList();
+    }
+
+    private BlobLayout commit(Instant began, List<Integer> drives) {
+        BlobId id = BlobId.create(began);
+        Map<Integer, ShardPlacement> shards = new HashMap<>();
+        for (int slot = 0; slot < drives.size(); slot++) {
+            shards.put(slot, new ShardPlacement(drive(drives.get(slot)), ShardId.of(id, slot)));
+        }
+        BlobLayout layout = new BlobLayout(id, 100, SCHEME, 262_144, shards);
+        CATALOGUE.commits.commit(RegionalCatalogue.commit(
+                bucket, id.toString(), RegionalCatalogue.versionId(), 100, layout, WritePreconditions.NONE));
+        return layout;
+    }
+
+    private static void swap(BlobId blob, int slot, int drive) {
+        int version = CATALOGUE.database.value(
+                Integer.class, "select placement_version from blob where blob_id = ?", blob.value());
+        assertThat(CATALOGUE.blobs.swapShard(blob, slot, version, shardOn(drive)))
+                .isTrue();
+    }
+
+    private static void damage(ShardPlacement shard) {
+        CATALOGUE.blobs.noteBrokenShards(shard.drive(), List.of(shard.shard()));
+    }
+
+    private static ShardPlacement shardOn(int drive) {
+        return new ShardPlacement(drive(drive), ShardId.create(Instant.now()));
+    }
+
+    private static DriveId drive(int number) {
+        return new DriveId(new UUID(0x4000, number));
+    }
+
+    private static void sql(String statements) {
+        CATALOGUE.jdbc.sql(statements).update();
+    }
+}
