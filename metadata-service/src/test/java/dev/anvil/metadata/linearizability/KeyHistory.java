@@ -2,10 +2,15 @@ package dev.anvil.metadata.linearizability;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,50 +94,98 @@ final class KeyHistory {
         return (int) steps.stream().filter(done -> !done.step().certain()).count();
     }
 
-    private record State(BitSet done, String value) {}
-
     synchronized void requireAnOrder(String name) {
-        BitSet certain = new BitSet();
-        for (int i = 0; i < steps.size(); i++) {
-            certain.set(i, steps.get(i).step().certain());
-        }
-        if (!search(new State(new BitSet(), ""), certain, new HashSet<>())) {
+        if (!new Search().continues(new State(new BitSet(), ""), new BitSet())) {
             StringBuilder message = new StringBuilder("the history of " + name + " is not linearizable:");
             steps.forEach(done -> message.append("\n  ").append(done));
             throw new AssertionError(message);
         }
     }
 
-    private boolean search(State state, BitSet certain, Set<State> dead) {
-        BitSet open = (BitSet) certain.clone();
-        open.andNot(state.done());
-        if (open.isEmpty()) {
-            return true;
+    /** @param done the answered steps that have taken effect */
+    private record State(BitSet done, String value) {}
+
+    /**
+     * A depth-first search. Unanswered steps stay possible forever, so their combinations would grow exponentially.
+     * The search therefore uses one only directly before a step that needs it, and only the first of equal ones.
+     */
+    private final class Search {
+        private final List<Done> answered = steps.stream()
+                .filter(done -> done.step().certain())
+                .sorted(Comparator.comparingLong(Done::ended))
+                .toList();
+        private final List<Done> unanswered = steps.stream()
+                .filter(done -> !done.step().certain())
+                .map(this::withoutUnseenValue)
+                .toList();
+
+        /** The sets of used unanswered steps with which a state leads nowhere. Using more of them cannot help. */
+        private final Map<State, List<BitSet>> deadEnds = new HashMap<>();
+
+        private int visited;
+
+        /** Values that no later step mentions cannot be told apart. */
+        private Done withoutUnseenValue(Done write) {
+            boolean seen = steps.stream()
+                    .anyMatch(other -> other.ended() > write.began()
+                            && Objects.equals(
+                                    other.step().expected(), write.step().value()));
+            return seen ? write : new Done(Step.maybeWrite(write.step().expected(), "(unseen)"), write.began(), NEVER);
         }
-        if (dead.size() > MAX_STATES) {
-            throw new AssertionError("no order was found among the first " + MAX_STATES + " states; it may exist");
+
+        boolean continues(State state, BitSet used) {
+            if (state.done().cardinality() == answered.size()) {
+                return true;
+            }
+            List<BitSet> dead = deadEnds.computeIfAbsent(state, _ -> new ArrayList<>());
+            if (dead.stream().anyMatch(fewer -> fewer.stream().allMatch(used::get))) {
+                return false;
+            }
+            if (++visited > MAX_STATES) {
+                throw new AssertionError("no order was found among the first " + MAX_STATES + " states; it may exist");
+            }
+            if (continuesWith(state, used, _ -> true)) {
+                return true;
+            }
+            dead.add(used);
+            return false;
         }
-        // A step cannot precede another one that ended before it began.
-        long firstEnd = open.stream().mapToLong(i -> steps.get(i).ended()).min().orElse(NEVER);
-        for (boolean sure : new boolean[] {true, false}) {
-            for (int i = 0; i < steps.size(); i++) {
-                Done next = steps.get(i);
-                if (state.done().get(i) || next.step().certain() != sure || next.began() > firstEnd) {
-                    continue;
-                }
-                String value = next.step().after(state.value());
-                if (value == null) {
-                    continue;
-                }
-                BitSet done = (BitSet) state.done().clone();
-                done.set(i);
-                State after = new State(done, value);
-                if (!dead.contains(after) && search(after, certain, dead)) {
+
+        private boolean continuesWith(State state, BitSet used, Predicate<Step> eligible) {
+            int first = state.done().nextClearBit(0);
+            // A step cannot precede another one that ended before it began.
+            long firstEnd = answered.get(first).ended();
+            for (int i = first; i < answered.size(); i = state.done().nextClearBit(i + 1)) {
+                Done next = answered.get(i);
+                String value = next.began() < firstEnd && eligible.test(next.step())
+                        ? next.step().after(state.value())
+                        : null;
+                if (value != null && continues(new State(with(state.done(), i), value), used)) {
                     return true;
                 }
             }
+            Set<Step> tried = new HashSet<>();
+            for (int i = used.nextClearBit(0); i < unanswered.size(); i = used.nextClearBit(i + 1)) {
+                Done next = unanswered.get(i);
+                String value = next.began() < firstEnd && eligible.test(next.step())
+                        ? next.step().after(state.value())
+                        : null;
+                if (value != null
+                        && tried.add(next.step())
+                        && continuesWith(
+                                new State(state.done(), value),
+                                with(used, i),
+                                step -> step.after(state.value()) == null)) {
+                    return true;
+                }
+            }
+            return false;
         }
-        dead.add(state);
-        return false;
+
+        private static BitSet with(BitSet set, int index) {
+            BitSet larger = (BitSet) set.clone();
+            larger.set(index);
+            return larger;
+        }
     }
 }

@@ -68,4 +68,17 @@ class KeyHistoryTest {
         execute(Step.read(""));
         assertThatThrownBy(() -> history.requireAnOrder("key")).hasMessageContaining("not linearizable");
     }
+
+    @Test
+    void manyOperationsWithoutAnswerDoNotPreventAVerdict() {
+        for (int i = 0; i < 200; i++) {
+            history.begin().unknown(Step.maybeWrite(null, "lost-" + i));
+            history.begin().unknown(Step.maybeWrite(null, ""));
+            execute(Step.write(null, "value-" + i));
+        }
+        execute(Step.read("lost-7"));
+        assertThatCode(() -> history.requireAnOrder("key")).doesNotThrowAnyException();
+        execute(Step.read("value-7"));
+        assertThatThrownBy(() -> history.requireAnOrder("key")).hasMessageContaining("not linearizable");
+    }
 }

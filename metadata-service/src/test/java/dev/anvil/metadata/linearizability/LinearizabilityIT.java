@@ -30,7 +30,7 @@ class LinearizabilityIT {
         }
     }
 
-    @SeededTest
+    @SeededTest(regressions = 43_299_368)
     void historyIsLinearizableWithBrokenConnections(long seed) throws Exception {
         AtomicBoolean done = new AtomicBoolean();
         try (RegionalCatalogue catalogue = new RegionalCatalogue()) {

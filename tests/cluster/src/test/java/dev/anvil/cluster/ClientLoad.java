@@ -1,12 +1,17 @@
 package dev.anvil.cluster;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /** Clients that repeat the same operations until they are stopped, and their failures. */
 final class ClientLoad implements AutoCloseable {
+    private static final int PAUSE_FACTOR = 8;
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(3);
+
     private final AtomicBoolean running = new AtomicBoolean(true);
 
     /** Waiting for rounds must not use CPU time that the clients need. */
@@ -14,6 +19,7 @@ final class ClientLoad implements AutoCloseable {
 
     private final ConcurrentLinkedQueue<String> failures = new ConcurrentLinkedQueue<>();
     private final List<Thread> threads = new ArrayList<>();
+    private volatile boolean throttled;
     private int ended;
 
     @FunctionalInterface
@@ -32,6 +38,7 @@ final class ClientLoad implements AutoCloseable {
 
     private void run(int client, Work work) {
         for (int round = 0; running.get(); round++) {
+            long start = System.nanoTime();
             try {
                 work.once(client, round);
             } catch (RuntimeException | AssertionError e) {
@@ -41,6 +48,20 @@ final class ClientLoad implements AutoCloseable {
                 ended++;
                 lock.notifyAll();
             }
+            if (throttled) {
+                LockSupport.parkNanos(Math.min(PAUSE_FACTOR * (System.nanoTime() - start), MAX_PAUSE.toNanos()));
+            }
+        }
+    }
+
+    /** Lets the clients pause between their rounds meanwhile. At full speed they leave a starting JVM no CPU time. */
+    void throttledDuring(Runnable action) {
+        throttled = true;
+        try {
+            action.run();
+        } finally {
+            throttled = false;
+            threads.forEach(LockSupport::unpark);
         }
     }
 

@@ -140,7 +140,7 @@ class KilledServicesIT {
                 load.awaitRounds(40);
                 awaitAllRegistered(one);
                 requireNoFailure(load, "without " + one);
-                one.start();
+                load.throttledDuring(one::start);
                 load.awaitRounds(40);
                 requireNoFailure(load, "with " + one + " again");
             }

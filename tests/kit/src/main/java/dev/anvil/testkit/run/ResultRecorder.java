@@ -13,7 +13,9 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -104,6 +106,12 @@ public final class ResultRecorder implements TestExecutionListener {
     private static String stackTrace(Throwable failure) {
         StringWriter text = new StringWriter();
         failure.printStackTrace(new PrintWriter(text));
-        return text.toString().lines().filter(FRAME_OF_THE_FRAMEWORK.negate()).collect(Collectors.joining("\n"));
+        // A deep recursion would print the same frames a thousand times.
+        Set<String> frames = new HashSet<>();
+        return text.toString()
+                .lines()
+                .filter(FRAME_OF_THE_FRAMEWORK.negate())
+                .filter(line -> !line.startsWith("\tat ") || frames.add(line))
+                .collect(Collectors.joining("\n"));
     }
 }
