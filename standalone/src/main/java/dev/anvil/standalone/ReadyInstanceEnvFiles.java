@@ -61,6 +61,9 @@ record ReadyInstanceEnvFiles(
         }
         variables.put(InstanceVariableNames.JWT_SECRET, secrets.jwt());
         variables.put(InstanceVariableNames.SECRET_ENCRYPTION_KEY, secrets.encryptionKey());
+        if (!secrets.decryptionKeys().isEmpty()) {
+            variables.put(InstanceVariableNames.SECRET_DECRYPTION_KEYS, secrets.decryptionKeys());
+        }
         variables.put(InstanceVariableNames.CLUSTER_SECRET, secrets.cluster());
         return new EnvFile(variables);
     }

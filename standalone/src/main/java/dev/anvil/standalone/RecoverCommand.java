@@ -10,6 +10,7 @@ import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.postgres.PostgresFolder;
+import dev.anvil.standalone.setting.EncryptionKeyPrompt;
 import dev.anvil.standalone.standby.CatalogueRecovery;
 import java.io.IOException;
 import java.nio.file.Files;

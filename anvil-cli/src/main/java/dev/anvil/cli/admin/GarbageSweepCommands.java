@@ -33,9 +33,9 @@ final class GarbageSweepCommands {
 
     private static String text(SweepState state) {
         return state.halted()
-                ? "halted since " + state.since() + ": the drives have recorded epoch " + state.seenEpoch()
-                        + " of the catalogue, but it is at epoch " + state.epoch()
-                        + ", so it was restored from a backup. No shards are deleted until `anvil admin sweep resume`"
+                ? "halted since " + state.since()
+                        + ", because the catalogue was restored from a backup or may lack the latest writes."
+                        + " No shards are deleted until `anvil admin sweep resume`"
                 : "not halted; the catalogue is at epoch " + state.epoch();
     }
 }

@@ -106,6 +106,16 @@ public record DataFolder(Path root) {
         return root.resolve("key.shown");
     }
 
+    /** The server into which a backup is restored. It is within the folder of PostgreSQL, which may be a mount. */
+    public Path restoring() {
+        return postgres().resolve("restoring");
+    }
+
+    /** A data folder with the temporary server that tests a backup. */
+    public Path backupTest() {
+        return root.resolve("backup-test");
+    }
+
     public Path drives() {
         return root.resolve("drives");
     }

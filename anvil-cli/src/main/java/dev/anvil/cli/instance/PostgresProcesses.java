@@ -16,10 +16,13 @@ public final class PostgresProcesses {
 
     private PostgresProcesses() {}
 
-    /** Returns the primary and the standbys. */
+    /** Returns the primary, the standbys, and the temporary servers of backups. */
     public static List<ProcessHandle> of(DataFolder folder) throws IOException {
         List<ProcessHandle> servers = new ArrayList<>();
-        in(folder.postgres().resolve("data")).ifPresent(servers::add);
+        for (Path root :
+                List.of(folder.postgres(), folder.restoring(), new DataFolder(folder.backupTest()).postgres())) {
+            in(root.resolve("data")).ifPresent(servers::add);
+        }
         for (Path drive : folder.existingDrives()) {
             in(drive.resolve(STANDBY_FOLDER).resolve("data")).ifPresent(servers::add);
         }

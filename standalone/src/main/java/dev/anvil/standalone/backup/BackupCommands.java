@@ -218,7 +218,8 @@ public final class BackupCommands {
         private boolean confirmed;
 
         @Override
-        int run(BackupEnvironment environment) throws IOException, SQLException, InterruptedException {
+        int run(BackupEnvironment given) throws IOException, SQLException, InterruptedException {
+            BackupEnvironment environment = given.withKey();
             try (BackupPlace place = environment.place(requiredPlace(environment, "--from", from))) {
                 BackupFile file = new BackupFile(place, new BackupName(name), environment.encryption());
                 requireFile(place, file.name());

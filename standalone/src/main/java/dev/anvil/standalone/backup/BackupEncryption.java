@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Encrypts a stream in pieces with AES-GCM, like the construction <a href="https://eprint.iacr.org/2015/189">STREAM</a>.
+ * Encrypts a stream in pieces with AES-GCM, like <a href="https://eprint.iacr.org/2015/189">STREAM</a>.
  * Each file has a key of its own, derived from the encryption key and a salt. A piece is bound to the name of the
  * backup and to its position, and an empty one marks the end. So no byte is returned that was changed or moved, and a
  * file cannot be cut off, or pass for another backup.
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  */
 final class BackupEncryption {
     static final String KEY = InstanceVariableNames.SECRET_ENCRYPTION_KEY;
-    static final String FORMER_KEYS = "ANVIL_SECRET_DECRYPTION_KEYS";
+    static final String FORMER_KEYS = InstanceVariableNames.SECRET_DECRYPTION_KEYS;
     static final int PIECE_BYTES = 1 << 16;
 
     private static final byte[] FORMAT = "anvil-backup-1\n".getBytes(StandardCharsets.US_ASCII);

@@ -7,6 +7,8 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.runtime.setting.PostgresUrl;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.EncryptionKeyPrompt;
+import dev.anvil.standalone.setting.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +34,7 @@ record BackupEnvironment(DataFolder folder, Map<String, String> variables) {
         Map<String, String> given = new HashMap<>(process);
         given.values().removeIf(String::isBlank);
         // In compose files, this is the password of another server.
-        given.remove(SavedNodeFiles.POSTGRES_PASSWORD);
+        given.remove(Secrets.POSTGRES_PASSWORD);
         variables.putAll(given);
         return new BackupEnvironment(folder, variables);
     }
@@ -45,6 +47,13 @@ record BackupEnvironment(DataFolder folder, Map<String, String> variables) {
     BackupEnvironment ofRunningInstance() throws IOException {
         Map<String, String> all = new HashMap<>(variables);
         all.putAll(variablesIn(folder.env()));
+        return new BackupEnvironment(folder, all);
+    }
+
+    /** Asks for the encryption key if it is not known, as on a new machine. */
+    BackupEnvironment withKey() throws IOException {
+        Map<String, String> all = new HashMap<>(variables);
+        all.put(BackupEncryption.KEY, EncryptionKeyPrompt.read(folder, variables));
         return new BackupEnvironment(folder, all);
     }
 
@@ -66,7 +75,7 @@ record BackupEnvironment(DataFolder folder, Map<String, String> variables) {
         if (urls.isPresent()
                 && PostgresUrl.parse("GLOBAL_DATABASE_URL", urls.get().global())
                         .password()
-                        .equals(variables.get(SavedNodeFiles.POSTGRES_PASSWORD))) {
+                        .equals(variables.get(Secrets.POSTGRES_PASSWORD))) {
             return DatabaseUrls.read(folder.databases());
         }
         return urls;
@@ -79,7 +88,7 @@ record BackupEnvironment(DataFolder folder, Map<String, String> variables) {
         if (running.isPresent()) {
             return work.run(running.get());
         }
-        String password = variables.get(SavedNodeFiles.POSTGRES_PASSWORD);
+        String password = variables.get(Secrets.POSTGRES_PASSWORD);
         if (password == null || !EmbeddedPostgres.hasDatabases(folder.postgres())) {
             throw new ClientFailure(folder + " has no catalogue: give the data folder of the first node with --data"
                     + " DIR, or set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");

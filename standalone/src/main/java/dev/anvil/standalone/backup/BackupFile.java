@@ -85,7 +85,7 @@ record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryptio
      */
     boolean test(DataFolder folder) throws IOException, SQLException, InterruptedException {
         // The lock of a data folder suits this one too, and keeps a second test away from its server.
-        DataFolder test = new DataFolder(Files.createDirectories(folder.root().resolve("backup-test")));
+        DataFolder test = new DataFolder(Files.createDirectories(folder.backupTest()));
         try (InstanceLock _ = InstanceLock.acquire(test)
                 .orElseThrow(() -> new ClientFailure("another backup is being tested in " + test))) {
             TemporaryPostgres.delete(test.postgres());

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.backup;
 
+import dev.anvil.cli.instance.DurableFile;
 import dev.anvil.client.ClientFailure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,7 +9,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -40,9 +40,10 @@ record BackupFolder(Path folder) implements BackupPlace {
         try (OutputStream out = Files.newOutputStream(partial, StandardOpenOption.CREATE_NEW)) {
             source.writeTo(out);
         }
-        sync(partial);
-        Files.move(partial, folder.resolve(name.file()), StandardCopyOption.ATOMIC_MOVE);
-        sync(folder);
+        try (FileChannel written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+            written.force(true);
+        }
+        DurableFile.move(partial, folder.resolve(name.file()));
     }
 
     @Override
@@ -54,12 +55,6 @@ record BackupFolder(Path folder) implements BackupPlace {
     public void delete(BackupName name) throws IOException {
         Files.deleteIfExists(partial(name));
         Files.deleteIfExists(folder.resolve(name.file()));
-    }
-
-    static void sync(Path fileOrFolder) throws IOException {
-        try (FileChannel channel = FileChannel.open(fileOrFolder)) {
-            channel.force(true);
-        }
     }
 
     private Path partial(BackupName name) {

@@ -1,6 +1,7 @@
 package dev.anvil.standalone.backup;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.DurableFile;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.database.Schema;
@@ -9,20 +10,18 @@ import dev.anvil.standalone.database.InstanceDatabases;
 import dev.anvil.standalone.database.PostgresServerUrl;
 import dev.anvil.standalone.database.PostgresSession;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.Superblock;
 import dev.anvil.storage.engine.SuperblockStore;
-import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
-import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
-import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashSet;
@@ -45,16 +44,14 @@ record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<S
         requireOwnDrives(manifest.catalogue());
         Map<String, String> secrets =
                 manifest.node().mergeSecrets(BackupEnvironment.variablesIn(folder.secrets()), environment.variables());
-        String password = secrets.computeIfAbsent(
-                SavedNodeFiles.POSTGRES_PASSWORD, _ -> UUID.randomUUID().toString());
+        String password = secrets.computeIfAbsent(Secrets.POSTGRES_PASSWORD, _ -> Secrets.generate(new SecureRandom()));
         Optional<DatabaseUrls> external = environment.externalDatabases();
         if (external.isPresent()) {
             restoreExternal(external.get(), manifest.node(), secrets);
             return;
         }
         InstanceDatabases.requireNoOtherDatabases(folder, PersistedStartOptions.read(folder));
-        // Within this folder, because it may be the mount point of a disk.
-        Path beside = Files.createDirectories(folder.postgres()).resolve("restoring");
+        Path beside = folder.restoring();
         TemporaryPostgres.delete(beside);
         try {
             progress.accept("loading the backup into " + beside);
@@ -62,7 +59,7 @@ record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<S
                 file.restoreInto(server.start(password));
             }
             writeNodeFiles(manifest.node(), secrets);
-            swap(beside.resolve("data"));
+            swap(new PostgresFolder(beside).data());
         } finally {
             TemporaryPostgres.delete(beside);
         }
@@ -72,25 +69,21 @@ record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<S
         DataFolder folder = environment.folder();
         new EnvFile(secrets).write(folder.secrets());
         node.addMissingFiles(folder);
-        BackupFolder.sync(folder.root());
     }
 
     /** The mark lets the next start replace the copies on the drives, so it must never apply to the former data. */
     private void swap(Path restored) throws IOException, InterruptedException {
         Path postgres = environment.folder().postgres();
-        Path data = postgres.resolve("data");
+        Path data = new PostgresFolder(postgres).data();
         if (Files.exists(data, LinkOption.NOFOLLOW_LINKS)) {
             EmbeddedPostgres.stopIfOrphaned(postgres, System.getenv());
             Path former = postgres.resolve(
                     "before-restore-" + Instant.now().toString().replace(":", ""));
-            Files.move(data, former, StandardCopyOption.ATOMIC_MOVE);
-            BackupFolder.sync(postgres);
+            DurableFile.move(data, former);
             progress.accept("the former catalogue is now in " + former);
         }
-        Files.writeString(postgres.resolve("restored"), "");
-        BackupFolder.sync(postgres);
-        Files.move(restored, data, StandardCopyOption.ATOMIC_MOVE);
-        BackupFolder.sync(postgres);
+        DurableFile.write(new PostgresFolder(postgres).restored(), "");
+        DurableFile.move(restored, data);
     }
 
     private void restoreExternal(DatabaseUrls target, SavedNodeFiles node, Map<String, String> secrets)
@@ -134,27 +127,19 @@ record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<S
 
     /** Installations may share a key and a place, as the regions of one cluster do. */
     private void requireOwnDrives(UUID catalogue) throws IOException {
-        Path drives = environment.folder().drives();
-        if (!Files.isDirectory(drives)) {
-            return;
-        }
+        DataFolder folder = environment.folder();
         Set<UUID> catalogues = new HashSet<>();
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(drives, "drive-*")) {
-            for (Path drive : all) {
-                try {
-                    new SuperblockStore(
-                                    new FileSystemDriveDirectory(drive, DirectIo.NONE, 1, new SharedFileSystemSpace()))
-                            .read()
-                            .flatMap(Superblock::catalogue)
-                            .ifPresent(catalogues::add);
-                } catch (IOException | DriveRefused e) {
-                    progress.accept("the drive " + drive + " cannot be read: " + FailureMessage.of(e));
-                }
+        for (Path drive : folder.existingDrives()) {
+            try {
+                SuperblockStore.in(drive).read().flatMap(Superblock::catalogue).ifPresent(catalogues::add);
+            } catch (IOException | DriveRefused e) {
+                progress.accept("the drive " + drive + " cannot be read: " + FailureMessage.of(e));
             }
         }
         if (!catalogues.isEmpty() && !catalogues.contains(catalogue)) {
-            throw new ClientFailure("the backup is of the catalogue " + catalogue + ", but the drives in " + drives
-                    + " belong to " + catalogues + ": choose another backup, or mount the drives of this one");
+            throw new ClientFailure(
+                    "the backup is of the catalogue " + catalogue + ", but the drives in " + folder.drives()
+                            + " belong to " + catalogues + ": choose another backup, or mount the drives of this one");
         }
     }
 }

@@ -4,59 +4,50 @@ import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.standby.InstanceFiles;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.json.JsonMapper;
 
-/**
- * What a new machine needs beside the databases and the drives.
- *
- * @param hostKey the identity of the node in Base64, or empty
- */
-record SavedNodeFiles(EnvFile secrets, EnvFile settings, String hostKey) {
-    static final String POSTGRES_PASSWORD = "POSTGRES_PASSWORD";
-
-    static final List<String> SECRETS = List.of(
+/** What a new machine needs beside the databases and the drives. */
+record SavedNodeFiles(EnvFile secrets, InstanceFiles others) {
+    private static final List<String> SECRETS = List.of(
             BackupEncryption.KEY,
             BackupEncryption.FORMER_KEYS,
             InstanceVariableNames.JWT_SECRET,
             InstanceVariableNames.CLUSTER_SECRET);
 
-    /** With a server of their own, the databases belong to no node, so the backup has only the secrets and the region. */
+    /** External databases belong to no node, so their backup has only the secrets and the region. */
     static SavedNodeFiles of(DataFolder folder, Map<String, String> variables, boolean hasDatabases)
             throws IOException {
         Map<String, String> secrets = new TreeMap<>(variables);
         secrets.keySet().retainAll(SECRETS);
-        Map<String, String> settings =
+        Map<String, String> region =
                 new TreeMap<>(PersistedStartOptions.read(folder).values());
-        if (!hasDatabases) {
-            settings.keySet().retainAll(Set.of(InstanceVariableNames.NODE_REGION));
-        }
-        byte[] hostKey =
-                hasDatabases && Files.exists(hostKeyOf(folder)) ? Files.readAllBytes(hostKeyOf(folder)) : new byte[0];
+        region.keySet().retainAll(Set.of(InstanceVariableNames.NODE_REGION));
         return new SavedNodeFiles(
-                new EnvFile(secrets), new EnvFile(settings), Base64.getEncoder().encodeToString(hostKey));
+                new EnvFile(secrets),
+                hasDatabases
+                        ? InstanceFiles.readWithoutSecrets(folder)
+                        : InstanceFiles.of(folder.settings().getFileName().toString(), new EnvFile(region)));
     }
 
     static SavedNodeFiles readFrom(DataInputStream in) throws IOException {
-        return new SavedNodeFiles(EnvFile.parse(in.readUTF()), EnvFile.parse(in.readUTF()), in.readUTF());
+        return JsonMapper.shared().readValue(in.readNBytes(in.readInt()), SavedNodeFiles.class);
     }
 
     void writeTo(DataOutputStream out) throws IOException {
-        out.writeUTF(secrets.render());
-        out.writeUTF(settings.render());
-        out.writeUTF(hostKey);
+        byte[] json = JsonMapper.shared().writeValueAsBytes(this);
+        out.writeInt(json.length);
+        out.write(json);
     }
 
     /**
@@ -89,24 +80,8 @@ record SavedNodeFiles(EnvFile secrets, EnvFile settings, String hostKey) {
 
     /** Writes the settings and the identity of the node, unless the folder has its own. */
     void addMissingFiles(DataFolder folder) throws IOException {
-        if (Files.notExists(folder.settings())) {
-            new PersistedStartOptions(settings.values()).write(folder);
-        }
-        Path file = hostKeyOf(folder);
-        if (!hostKey.isEmpty() && Files.notExists(file)) {
-            // Only its owner can read a temporary file.
-            Path temporary = Files.createTempFile(Files.createDirectories(file.getParent()), "host", ".new");
-            Files.write(temporary, Base64.getDecoder().decode(hostKey), StandardOpenOption.DSYNC);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        }
-    }
-
-    private static Path hostKeyOf(DataFolder folder) {
-        return folder.root().resolve("membership/host.key");
-    }
-
-    @Override
-    public String toString() {
-        return "SavedNodeFiles[hidden]";
+        Map<String, String> missing = new TreeMap<>(others.contents());
+        missing.keySet().removeIf(name -> !Files.notExists(folder.root().resolve(name)));
+        new InstanceFiles(missing).write(folder, ".replaced");
     }
 }

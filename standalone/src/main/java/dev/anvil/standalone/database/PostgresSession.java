@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
-/** A connection that is never reopened, because moves and backups depend on its locks, snapshots and temporary tables. */
+/** A connection that is never reopened, because its users depend on its locks, snapshots and temporary tables. */
 public final class PostgresSession implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_SECONDS = 10;
 

@@ -65,7 +65,7 @@ public record Secrets(
         return value != null ? value : stored.computeIfAbsent(name, _ -> generate(random));
     }
 
-    private static String generate(RandomGenerator random) {
+    public static String generate(RandomGenerator random) {
         byte[] bytes = new byte[SECRET_BYTES];
         random.nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);

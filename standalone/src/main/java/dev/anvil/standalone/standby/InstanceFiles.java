@@ -39,9 +39,17 @@ public record InstanceFiles(Map<String, String> contents) {
 
     /** Includes the secrets that are set in the environment, because its configuration may be lost too. */
     public static InstanceFiles read(DataFolder folder, Secrets secrets) throws IOException {
+        return of(SECRETS, secrets.toFile()).over(readWithoutSecrets(folder));
+    }
+
+    public static InstanceFiles of(String name, EnvFile file) {
+        return new InstanceFiles(
+                Map.of(name, Base64.getEncoder().encodeToString(file.render().getBytes(StandardCharsets.UTF_8))));
+    }
+
+    public static InstanceFiles readWithoutSecrets(DataFolder folder) throws IOException {
         Base64.Encoder base64 = Base64.getEncoder();
         Map<String, String> contents = new HashMap<>();
-        contents.put(SECRETS, base64.encodeToString(secrets.toFile().render().getBytes(StandardCharsets.UTF_8)));
         for (String name : COPIED) {
             Path file = folder.root().resolve(name);
             if (!Files.notExists(file)) {

@@ -5,6 +5,7 @@ import static dev.anvil.standalone.backup.BackupEncryption.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.standalone.standby.InstanceFiles;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ class SavedNodeFilesTest {
     private static final String JWT = "JWT_SECRET";
     private static final Map<String, String> SAVED = Map.of(KEY, "b", FORMER_KEYS, "a", JWT, "saved");
 
-    private final SavedNodeFiles node = new SavedNodeFiles(new EnvFile(SAVED), new EnvFile(Map.of()), "");
+    private final SavedNodeFiles node = new SavedNodeFiles(new EnvFile(SAVED), new InstanceFiles(Map.of()));
 
     @Test
     void newMachineGetsAllSecrets() {

@@ -93,7 +93,7 @@ class BackupCommandsIT {
         }
         afterRotation.run(restore(name, fresh)).succeeded();
 
-        try (Instance up = Instance.up(fresh, afterRotation.environment());
+        try (Instance up = Instance.up(fresh, Map.of());
                 S3Client s3 = up.client()) {
             for (String secret : List.of("AWS_SECRET_ACCESS_KEY", "JWT_SECRET", "ANVIL_CLUSTER_SECRET")) {
                 assertThat(up.value(secret)).isEqualTo(before.get(secret));
@@ -135,8 +135,7 @@ class BackupCommandsIT {
         Files.move(folder.resolve("earlier"), postgres.resolve("data"));
         String earlierVersion = Files.readString(postgres.resolve("data/PG_VERSION"));
 
-        assertThatThrownBy(() -> Instance.up(data, Map.of()).close())
-                .hasMessageContaining("were created by PostgreSQL");
+        assertThatThrownBy(() -> Instance.up(data, Map.of()).close()).hasMessageContaining("anvil backup create");
         new Tool(folder, Map.of()).run(restore(onlyBackup(), data)).succeeded();
 
         assertThat(postgres.resolve("data/PG_VERSION")).content().isNotEqualTo(earlierVersion);

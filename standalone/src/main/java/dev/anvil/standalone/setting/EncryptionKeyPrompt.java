@@ -1,4 +1,4 @@
-package dev.anvil.standalone;
+package dev.anvil.standalone.setting;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Finds the encryption key for a command that rebuilds a data folder. */
-final class EncryptionKeyPrompt {
+public final class EncryptionKeyPrompt {
     private static final String VARIABLE = InstanceVariableNames.SECRET_ENCRYPTION_KEY;
 
     private EncryptionKeyPrompt() {}
 
     /** Takes the key from the environment, or else from the data folder, or else asks for it. */
-    static String read(DataFolder folder, Map<String, String> environment) throws IOException {
+    public static String read(DataFolder folder, Map<String, String> environment) throws IOException {
         String key = environment.getOrDefault(VARIABLE, "");
         if (key.isBlank() && Files.exists(folder.secrets())) {
             key = EnvFile.read(folder.secrets()).get(VARIABLE).orElse("");
