@@ -107,7 +107,7 @@ final class TaskRows {
                 .filter(task -> task.state() == TaskState.RUNNING)
                 .sorted(Comparator.comparing((Task task) -> task.type().priority())
                         .thenComparing(Task::due)
-                        .thenComparing(Task::id))
+                        .thenComparingLong(Task::id))
                 .toList();
     }
 

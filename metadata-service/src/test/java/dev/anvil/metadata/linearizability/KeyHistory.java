@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ final class KeyHistory {
     private static final AtomicLong CLOCK = new AtomicLong();
     private static final long NEVER = Long.MAX_VALUE;
     private static final int MAX_STATES = 2_000_000;
+    private static final long STACK_BYTES = 256L << 20;
 
     /**
      * @param expected the value that the operation requires, or with {@code refused} the value that must not be
@@ -95,7 +97,11 @@ final class KeyHistory {
     }
 
     synchronized void requireAnOrder(String name) {
-        if (!new Search().continues(new State(new BitSet(), ""), new BitSet())) {
+        // The search is as deep as the history is long.
+        CompletableFuture<Boolean> found = CompletableFuture.supplyAsync(
+                () -> new Search().continues(new State(new BitSet(), ""), new BitSet()),
+                Thread.ofPlatform().stackSize(STACK_BYTES)::start);
+        if (!found.join()) {
             StringBuilder message = new StringBuilder("the history of " + name + " is not linearizable:");
             steps.forEach(done -> message.append("\n  ").append(done));
             throw new AssertionError(message);

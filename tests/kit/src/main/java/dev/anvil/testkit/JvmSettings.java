@@ -17,9 +17,12 @@ public final class JvmSettings {
                 : Arrays.stream(names.split(",")).map(Level::named).toList();
     }
 
-    /** The C2 compiler pays off only in long checks and benchmarks, which run under load for minutes. */
+    /** The C2 compiler pays off only in processes that run under load for minutes, and not if ten run at once. */
     public static List<String> options() {
-        return List.of(Level.QUICK, Level.CI).containsAll(LEVELS) ? List.of("-XX:TieredStopAtLevel=1") : List.of();
+        return List.of(Level.QUICK, Level.CI, Level.KILLS, Level.UPGRADES, Level.DATABASES)
+                        .containsAll(LEVELS)
+                ? List.of("-XX:TieredStopAtLevel=1")
+                : List.of();
     }
 
     /** The variables for the command {@code anvil}. */
