@@ -1,7 +1,5 @@
 package dev.anvil.benchmarks.s3;
 
-import static org.assertj.core.api.Assertions.entry;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
