@@ -77,6 +77,78 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="AnvilGatewaysFull",alertstate="firing",severity="warning"}'
             value: 1
+  - name: AnvilObjectsUnreadable
+    interval: 1m
+    input_series:
+      - { series: 'anvil_redundancy_unreadable_objects', values: "7x30" }
+    promql_expr_test:
+      - expr: ALERTS{alertname="AnvilObjectsUnreadable",alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - labels: 'ALERTS{alertname="AnvilObjectsUnreadable",alertstate="firing",severity="critical"}'
+            value: 1
+  - name: AnvilObjectsAtRisk
+    interval: 1m
+    input_series:
+      - { series: 'anvil_redundancy_degraded_objects', values: "215x30" }
+      - { series: 'anvil_redundancy_survives{part="objects",domain="disk"}', values: "0x30" }
+    promql_expr_test:
+      - expr: ALERTS{alertname="AnvilObjectsAtRisk",alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - labels: 'ALERTS{alertname="AnvilObjectsAtRisk",alertstate="firing",severity="critical"}'
+            value: 1
+  - name: AnvilObjectsDegraded
+    interval: 1m
+    input_series:
+      - { series: 'anvil_redundancy_degraded_objects', values: "215x30" }
+    promql_expr_test:
+      - expr: ALERTS{alertname="AnvilObjectsDegraded",alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - labels: 'ALERTS{alertname="AnvilObjectsDegraded",alertstate="firing",severity="warning"}'
+            value: 1
+  - name: AnvilRedundancyUnknown
+    interval: 1m
+    input_series:
+      - { series: 'anvil_redundancy_known', values: "0x30" }
+    promql_expr_test:
+      - expr: ALERTS{alertname="AnvilRedundancyUnknown",alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - labels: 'ALERTS{alertname="AnvilRedundancyUnknown",alertstate="firing",severity="critical"}'
+            value: 1
+  - name: AnvilCatalogueCopiesMissing
+    interval: 1m
+    input_series:
+      - { series: 'anvil_catalogue_standbys_missing', values: "1x30" }
+    promql_expr_test:
+      - expr: ALERTS{alertname="AnvilCatalogueCopiesMissing",alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - labels: 'ALERTS{alertname="AnvilCatalogueCopiesMissing",alertstate="firing",severity="warning"}'
+            value: 1
+  - name: AnvilCatalogueIsWeakest
+    interval: 1m
+    input_series:
+      - { series: 'anvil_redundancy_survives{part="store",domain="node"}', values: "0x30" }
+      - { series: 'anvil_redundancy_survives{part="objects",domain="node"}', values: "1x30" }
+    promql_expr_test:
+      - expr: ALERTS{alertname="AnvilCatalogueIsWeakest",alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - labels: 'ALERTS{alertname="AnvilCatalogueIsWeakest",alertstate="firing",severity="warning"}'
+            value: 1
+  - name: AnvilBackupFailing
+    interval: 1m
+    input_series:
+      - { series: 'anvil_backup_failing', values: "1x30" }
+    promql_expr_test:
+      - expr: ALERTS{alertname="AnvilBackupFailing",alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - labels: 'ALERTS{alertname="AnvilBackupFailing",alertstate="firing",severity="warning"}'
+            value: 1
   - name: AnvilDriveFailed
     interval: 1m
     input_series:

@@ -51,6 +51,62 @@ groups:
           summary: "Gateways refuse requests with SlowDown"
           description: "A gateway has reached its limit of concurrent requests (ANVIL_MAX_REQUESTS), and requests have waited too long."
           runbook: docs/operations/monitoring.md#anvilgatewaysfull
+      - alert: AnvilObjectsUnreadable
+        expr: max(anvil_redundancy_unreadable_objects) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $value }} objects have too few shards to be read"
+          description: "More drives are missing than their parity allows. Keep the missing disks."
+          runbook: docs/operations/monitoring.md#anvilobjectsunreadable
+      - alert: AnvilObjectsAtRisk
+        expr: max(anvil_redundancy_degraded_objects) > 0 and min(anvil_redundancy_survives{part="objects",domain="disk"}) == 0
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $value }} objects lack shards, and one more failed disk can lose data"
+          description: "Do not stop a node or remove a drive until they are repaired."
+          runbook: docs/operations/monitoring.md#anvilobjectsatrisk
+      - alert: AnvilObjectsDegraded
+        expr: max(anvil_redundancy_degraded_objects) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} objects lack shards"
+          description: "They survive fewer failures until they are repaired. `anvil status` shows the progress."
+          runbook: docs/operations/monitoring.md#anvilobjectsdegraded
+      - alert: AnvilRedundancyUnknown
+        expr: max(anvil_redundancy_known) == 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "No gateway knows which failures the store survives"
+          description: "A database does not answer, or there are no drives. The other alerts about redundancy cannot fire."
+          runbook: docs/operations/monitoring.md#anvilredundancyunknown
+      - alert: AnvilCatalogueCopiesMissing
+        expr: max(anvil_catalogue_standbys_missing) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The catalogue lacks {{ $value }} synchronous standbys"
+          description: "No object can be read without the catalogue."
+          runbook: docs/operations/monitoring.md#anvilcataloguecopiesmissing
+      - alert: AnvilCatalogueIsWeakest
+        expr: count(anvil_redundancy_survives{part="store",domain!="zone"} == 0 and ignoring (part) anvil_redundancy_survives{part="objects"} > 0) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The objects survive the loss of a disk or a node, but the catalogue is not known to"
+          description: "`anvil status` names the place of the catalogue and its copies."
+          runbook: docs/operations/monitoring.md#anvilcatalogueisweakest
+      - alert: AnvilBackupFailing
+        expr: max(anvil_backup_failing) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The last backup of the catalogue has failed, or the scheduled one is overdue"
+          description: "`anvil status` has the reason and the time of the last backup."
+          runbook: docs/operations/monitoring.md#anvilbackupfailing
       - alert: AnvilDriveFailed
         expr: anvil_storage_drive_failed == 1
         for: 0m

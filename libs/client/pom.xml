@@ -19,10 +19,6 @@
     </dependency>
     <dependency>
       <groupId>dev.anvil</groupId>
-      <artifactId>placement</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.anvil</groupId>
       <artifactId>s3-protocol</artifactId>
     </dependency>
     <dependency>

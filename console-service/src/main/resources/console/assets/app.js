@@ -336,6 +336,12 @@ document.addEventListener('htmx:configRequest', event => {
   }
 });
 document.addEventListener('htmx:afterRequest', showNotice);
+// A part of the page that could not be refreshed says so, until the next refresh replaces it.
+document.addEventListener('htmx:afterRequest', event => {
+  if (!event.detail.successful) {
+    event.detail.elt.querySelector(':scope > .outdated')?.removeAttribute('hidden');
+  }
+});
 document.addEventListener('htmx:sendError', () =>
   notify('problem', 'The console does not answer. Check your connection, then try again.'));
 document.addEventListener('htmx:afterSettle', event => {

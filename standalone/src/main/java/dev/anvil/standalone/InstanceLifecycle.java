@@ -3,7 +3,6 @@ package dev.anvil.standalone;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.ServiceAddresses;
-import dev.anvil.client.FailureTolerance;
 import dev.anvil.console.session.Credentials;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -137,7 +136,7 @@ final class InstanceLifecycle {
             accessKey.ifPresent(key -> new InitialBucketCreator(gateway, key).create(settings.buckets()));
         }
         services.firstStartCompleted();
-        Optional<FailureTolerance> redundancy = ReadinessWaiter.await(settings, services, progress);
+        ReadinessWaiter.await(settings, services, progress);
         setReadyFiles(new ReadyInstanceEnvFiles(
                 settings,
                 secrets,
@@ -162,7 +161,7 @@ final class InstanceLifecycle {
         if (hasCopies && Files.notExists(folder.keyShown())) {
             showEncryptionKey(secrets, showSecret);
         }
-        new ReadyMessage(settings, accessKey, showSecret, console, redundancy).print(out);
+        new ReadyMessage(settings, accessKey, showSecret, console, services.redundancy()).print(out);
         if (!DetachedProcessLauncher.isDetached()) {
             log.showOnTerminal();
         }

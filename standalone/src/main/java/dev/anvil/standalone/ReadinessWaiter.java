@@ -2,8 +2,8 @@ package dev.anvil.standalone;
 
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
+import dev.anvil.model.DriveId;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.MembershipClient;
 import dev.anvil.standalone.service.ServiceLauncher;
@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 /** Waits until this node's drives are known to the cluster, so that clients can use the instance. */
 final class ReadinessWaiter {
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
+    private static final Duration GATEWAY_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** A drained node starts like any other. */
@@ -25,15 +26,28 @@ final class ReadinessWaiter {
 
     private ReadinessWaiter() {}
 
-    /** Returns the failures that the cluster survives, if it has drives and this node needs them. */
-    static Optional<FailureTolerance> await(UpSettings settings, ServiceLauncher services, StartupProgress progress)
+    static void await(UpSettings settings, ServiceLauncher services, StartupProgress progress)
             throws InterruptedException {
         if (!settings.roles().runs(ServiceRole.GATEWAY) && !settings.roles().runs(ServiceRole.STORAGE)) {
-            return Optional.empty();
+            return;
         }
         try (MembershipClient client = new MembershipClient(services.channels().open(services.membership()))) {
             await(settings, services.hostId(), client::get, progress);
-            return FailureTolerance.of(client.get().nodes());
+            awaitGateway(services, drives(client.get(), services.hostId()));
+        }
+    }
+
+    /** The gateway receives the view a moment later, and until then it would report the drives as missing. */
+    private static void awaitGateway(ServiceLauncher services, List<NodeInfo.Drive> drives)
+            throws InterruptedException {
+        List<DriveId> ids =
+                drives.stream().map(drive -> DriveId.parse(drive.driveId())).toList();
+        long end = System.nanoTime() + GATEWAY_TIMEOUT.toNanos();
+        while (System.nanoTime() < end
+                && services.gatewayView()
+                        .filter(view -> !view.nodesByDrive().keySet().containsAll(ids))
+                        .isPresent()) {
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 

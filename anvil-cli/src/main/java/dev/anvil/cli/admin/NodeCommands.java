@@ -11,6 +11,7 @@ import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.TaskInfo;
+import dev.anvil.model.redundancy.RedundancyReport;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -65,10 +66,14 @@ final class NodeCommands {
         return admin.run(server -> find(server, node), NodeCommands::text);
     }
 
-    private static NodeInfo find(AdminServiceClient server, String id) {
-        List<NodeInfo> found = server.clusterView().nodes().stream()
+    private static List<NodeInfo> matching(AdminServiceClient server, String id) {
+        return server.clusterView().nodes().stream()
                 .filter(node -> node.nodeId().equals(id) || node.name().equals(id))
                 .toList();
+    }
+
+    private static NodeInfo find(AdminServiceClient server, String id) {
+        List<NodeInfo> found = matching(server, id);
         return switch (found.size()) {
             case 0 ->
                 throw new ClientFailure("unknown node '" + id + "': list the nodes with `anvil admin nodes list`");
@@ -138,8 +143,11 @@ final class NodeCommands {
                     if (!drained.drives().isEmpty()) {
                         plan.obstacle().ifPresent(obstacle -> System.err.println("WARNING: " + obstacle));
                     }
+                    warnOfCatalogue(server, node);
                     if (wait) {
                         awaitDrain(server, drained);
+                        System.err.println("Redundancy now: "
+                                + HumanReadableText.escaped(server.redundancy().text()));
                     }
                     return view.nodes();
                 },
@@ -183,6 +191,13 @@ final class NodeCommands {
         }
     }
 
+    private static void warnOfCatalogue(AdminServiceClient server, String id) {
+        RedundancyReport redundancy = server.redundancy();
+        matching(server, id).stream()
+                .flatMap(node -> node.catalogueWarning(redundancy).stream())
+                .forEach(warning -> System.err.println("WARNING: " + HumanReadableText.escaped(warning)));
+    }
+
     private static long countShards(AdminServiceClient server, String node) {
         return server.nodeShards(node).stream()
                 .mapToLong(DriveShardCount::shards)
@@ -212,8 +227,14 @@ final class NodeCommands {
 
     private static int setState(AdminCommandMixin admin, String node, String state, boolean acceptLoss) {
         return admin.run(
-                server -> server.setNodeState(node, state, acceptLoss, acceptLoss ? admin.confirmLoss(node) : "")
-                        .nodes(),
-                _ -> "node " + node + " will change to state " + state);
+                server -> {
+                    ClusterInfo view =
+                            server.setNodeState(node, state, acceptLoss, acceptLoss ? admin.confirmLoss(node) : "");
+                    if (state.equals("decommissioned")) {
+                        warnOfCatalogue(server, node);
+                    }
+                    return view.nodes();
+                },
+                _ -> "node " + node + " will change to state " + state + "; `anvil status` then shows the redundancy");
     }
 }

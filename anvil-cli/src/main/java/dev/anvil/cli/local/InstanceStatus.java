@@ -2,11 +2,12 @@ package dev.anvil.cli.local;
 
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.RebalancingProgressFormatter;
+import dev.anvil.cli.output.RedundancyFormatter;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.DriveSpace;
-import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.Rebalancing;
+import dev.anvil.model.redundancy.RedundancyReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ record InstanceStatus(
         List<NodeInfo> nodes,
         List<Drive> drives,
         @Nullable DriveSpace space,
-        @Nullable FailureTolerance redundancy,
+        @Nullable RedundancyReport redundancy,
         String coder,
         @Nullable Rebalancing rebalancing,
         List<String> warnings) {
@@ -130,12 +131,19 @@ record InstanceStatus(
                 .row("cluster", cluster)
                 .row("nodes", nodeCounts())
                 .row("region", region)
-                .row("space", spaceText())
-                .row("redundancy", redundancy == null ? "no drive is available yet" : redundancy.text())
-                .row("coder", withAdvice(coder));
+                .row("space", spaceText());
+        if (redundancy == null) {
+            summary.row("redundancy", "unknown, because no gateway of this node can be asked");
+        } else {
+            RedundancyFormatter.addRows(redundancy, summary);
+        }
+        summary.row("coder", withAdvice(coder));
         if (rebalancing != null) {
             summary.row("rebalancing", RebalancingProgressFormatter.of(rebalancing));
             RebalancingProgressFormatter.oldShards(rebalancing).ifPresent(note -> summary.row("note", note));
+        }
+        if (redundancy != null && redundancy.isKnown()) {
+            redundancy.warnings().forEach(finding -> summary.row("WARNING", finding.text()));
         }
         warnings.forEach(warning -> summary.row("WARNING", warning));
         drives.stream()
@@ -181,7 +189,7 @@ record InstanceStatus(
     }
 
     private String spaceText() {
-        if (space == null || redundancy == null) {
+        if (space == null || redundancy == null || redundancy.scheme() == null) {
             return "unknown";
         }
         return new HumanReadableBytes(space.usedBytes()) + " used, " + new HumanReadableBytes(space.freeBytes())

@@ -9,9 +9,9 @@ import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DriveSpace;
-import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Rebalancing;
+import dev.anvil.model.redundancy.RedundancyReport;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -53,10 +53,12 @@ final class InstanceStatusReader {
                 && env.get(InstanceVariableNames.ACCESS_KEY_ID).isPresent();
         Optional<ClusterInfo> view = Optional.empty();
         Optional<Rebalancing> rebalancing = Optional.empty();
+        Optional<RedundancyReport> redundancy = Optional.empty();
         String state = READY;
         if (hasView) {
             try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
                 view = fetch(server.administration()::clusterView);
+                redundancy = view.flatMap(_ -> fetch(server.administration()::redundancy));
                 try {
                     rebalancing = view.map(_ -> server.administration().rebalancing());
                 } catch (StatusRuntimeException e) {
@@ -90,7 +92,7 @@ final class InstanceStatusReader {
                 view.map(ClusterInfo::nodes).orElse(List.of()),
                 drives,
                 view.map(cluster -> DriveSpace.of(cluster.nodes())).orElse(null),
-                view.flatMap(cluster -> FailureTolerance.of(cluster.nodes())).orElse(null),
+                redundancy.orElse(null),
                 health.coder(),
                 rebalancing.orElse(null),
                 Stream.concat(view.map(ClusterInfo::warnings).orElse(List.of()).stream(), health.warnings().stream())

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "status",
-        description = "Show the state of an instance on this machine: services, ports, drives, scheme.",
+        description = "Show the state of an instance on this machine: services, ports, drives, redundancy.",
         mixinStandardHelpOptions = true,
         footer = {"", "Exit code 0 if it is ready, otherwise 1."})
 public final class StatusCommand implements Callable<Integer> {

@@ -3,8 +3,16 @@ package dev.anvil.cli.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.client.DriveSpace;
-import dev.anvil.client.FailureTolerance;
 import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.redundancy.CatalogueServer;
+import dev.anvil.model.redundancy.CatalogueServer.Standby;
+import dev.anvil.model.redundancy.LastBackup;
+import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.model.redundancy.RedundancyReport.Finding;
+import dev.anvil.model.redundancy.RedundancyReport.Repair;
+import dev.anvil.model.redundancy.RedundancyReport.Severity;
+import dev.anvil.model.redundancy.RedundancyReport.State;
+import dev.anvil.model.redundancy.RedundancyReport.StoredObjects;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +39,43 @@ class InstanceStatusTest {
         assertThat(status.text(false, false)).doesNotContain("grpc-calls");
     }
 
+    @Test
+    void showsTheRepairTheCatalogueAndTheWarnings() {
+        assertThat(instance().text(false, false).replaceAll(" +", " "))
+                .contains(
+                        "degraded 30 objects with 2.0 KiB",
+                        "repair 25 % of 40 objects, done in about 5 min",
+                        "catalogue /data/postgres on first, 1.0 KiB used, 4.0 KiB free, 1 of 3 synchronous copies",
+                        "copy /data/drive-1/catalogue: synchronous, lag 16 B",
+                        "last backup none",
+                        "WARNING 30 objects are being repaired. Wait.");
+    }
+
+    private static RedundancyReport duringARepair() {
+        Standby standby = new Standby("a", "/data/drive-1/catalogue", Standby.State.SYNCHRONOUS, 16L, true);
+        return new RedundancyReport(
+                State.DEGRADED,
+                new RedundancyScheme(4, 2),
+                1,
+                0,
+                0,
+                "Survives the loss of 1 more disk",
+                "1 drive is missing.",
+                new StoredObjects(1, 0, 0, 30, 2_048, 0),
+                new Repair(10, 30, 300),
+                List.of(new CatalogueServer(
+                        List.of("regional", "global"),
+                        "first",
+                        "/data/postgres",
+                        1_024,
+                        4_096L,
+                        1,
+                        3,
+                        List.of(standby))),
+                LastBackup.NONE,
+                List.of(new Finding(Severity.WARN, "30 objects are being repaired", "Wait.")));
+    }
+
     private static InstanceStatus instance() {
         return new InstanceStatus(
                 true,
@@ -49,7 +94,7 @@ class InstanceStatusTest {
                 List.of(new InstanceStatus.Drive(
                         "/data/drive-3", "first", "id", "down", "Input/output error", 0, 0, 0)),
                 new DriveSpace(1 << 10, 3 << 20, 4 << 20),
-                new FailureTolerance(new RedundancyScheme(4, 2), 1, 1, 0, 1, 1),
+                duringARepair(),
                 "ISA-L",
                 null,
                 List.of());

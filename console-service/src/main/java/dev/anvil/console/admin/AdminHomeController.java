@@ -6,7 +6,6 @@ import dev.anvil.client.BucketServiceClient;
 import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DriveSpace;
-import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.history.BucketHistory;
 import dev.anvil.console.limit.ReservesMemory;
@@ -14,6 +13,7 @@ import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.GatewaySettings;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
+import dev.anvil.model.redundancy.RedundancyReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -75,15 +75,17 @@ final class AdminHomeController {
         List<NodeInfo> nodes = cluster.activeNodes();
         TrafficTotals traffic = TrafficTotals.of(server.traffic(clock.instant().minus(RECENT)));
         DriveSpace space = DriveSpace.of(nodes);
+        RedundancyReport redundancy = server.redundancy();
         model.addAttribute("region", cluster.region());
         model.addAttribute("nodeCount", nodes.size());
         model.addAttribute(
                 "driveCount",
                 nodes.stream().mapToLong(node -> node.drives().size()).sum());
         model.addAttribute(
-                "findings", ClusterHealthFinding.of(cluster, server.countTasks(), server.sweepState(), traffic));
+                "findings",
+                ClusterHealthFinding.of(cluster, redundancy, server.countTasks(), server.sweepState(), traffic));
         model.addAttribute("space", space);
-        model.addAttribute("redundancy", FailureTolerance.of(nodes).orElse(null));
+        model.addAttribute("redundancy", redundancy);
         model.addAttribute("traffic", traffic);
         return space;
     }

@@ -5,7 +5,6 @@ import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DrainFeasibility;
 import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.DriveSpace;
-import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.NodeInvitation;
 import dev.anvil.client.Rebalancing;
@@ -59,7 +58,7 @@ final class ClusterController {
                 "drivesAway",
                 drives.stream().filter(drive -> !drive.state().equals("up")).count());
         model.addAttribute("space", DriveSpace.of(nodes));
-        model.addAttribute("redundancy", FailureTolerance.of(nodes).orElse(null));
+        model.addAttribute("redundancy", client.administration(session).redundancy());
         model.addAttribute("loopback", cluster.clusterAddress().startsWith("/ip4/127."));
         model.addAttribute("canInvite", client.administration(session).canInviteNodes());
         return "admin/cluster";
@@ -91,11 +90,9 @@ final class ClusterController {
     private void addNode(String id, ConsoleSession session, Model model) {
         List<NodeInfo> nodes = client.administration(session).clusterView().nodes();
         NodeInfo chosen = find(nodes, id);
-        List<NodeInfo> others =
-                nodes.stream().filter(node -> !node.equals(chosen)).toList();
         model.addAttribute("node", chosen);
         model.addAttribute("plan", DrainFeasibility.of(chosen, nodes));
-        model.addAttribute("redundancy", FailureTolerance.of(others).orElse(null));
+        model.addAttribute("redundancy", client.administration(session).redundancy());
     }
 
     private static NodeInfo find(List<NodeInfo> nodes, String id) {
@@ -106,17 +103,11 @@ final class ClusterController {
                         HttpStatus.NOT_FOUND, "The node is unknown", "It may have left the cluster. Reload the page."));
     }
 
-    /** The number of damaged objects. The parameters are those of {@link ProgressEstimate}. */
     @GetMapping("/admin/cluster/repairs")
-    String repairs(
-            @RequestParam(defaultValue = "0") long since,
-            @RequestParam(defaultValue = "0") long first,
-            ConsoleSession session,
-            Model model) {
+    String failedRepairs(ConsoleSession session, Model model) {
         TaskCounts tasks = client.administration(session).countTasks();
-        model.addAttribute("repairs", ProgressEstimate.of(clock.instant(), since, first, tasks.openRepairs()));
         model.addAttribute("failed", tasks.count("repair-blob", "dead-letter"));
-        return "admin/progress :: repairs";
+        return "admin/progress :: failedRepairs";
     }
 
     @GetMapping("/admin/cluster/rebalancing")
@@ -165,7 +156,7 @@ final class ClusterController {
             HttpServletResponse response) {
         String done = switch (state) {
             case "draining" -> "The node is being drained";
-            case "decommissioned" -> "The node was retired. You can stop it now";
+            case "decommissioned" -> "The node was retired";
             case "up" -> "The node is in service again";
             default ->
                 throw new ProblemException(

@@ -3,15 +3,14 @@ package dev.anvil.console.admin;
 import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DrainFeasibility;
 import dev.anvil.client.DriveSpace;
-import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.SweepState;
 import dev.anvil.client.TaskCounts;
 import dev.anvil.console.page.TemplateValueFormatter;
+import dev.anvil.model.redundancy.RedundancyReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -39,10 +38,15 @@ public record ClusterHealthFinding(Level level, String title, String explanation
      * @param recent the traffic of the last minutes
      */
     static List<ClusterHealthFinding> of(
-            ClusterInfo cluster, TaskCounts tasks, SweepState sweep, TrafficTotals recent) {
+            ClusterInfo cluster,
+            RedundancyReport redundancy,
+            TaskCounts tasks,
+            SweepState sweep,
+            TrafficTotals recent) {
         List<ClusterHealthFinding> findings = new ArrayList<>();
         List<NodeInfo> nodes = cluster.nodes();
-        addNodeFindings(nodes, tasks, findings);
+        redundancy.findings().forEach(finding -> findings.add(of(finding)));
+        addNodeFindings(nodes, " " + redundancy.summary() + ".", tasks, findings);
         cluster.warnings()
                 .forEach(warning -> findings.add(
                         new ClusterHealthFinding(Level.WARN, "Warning of the cluster", warning, CLUSTER_PAGE)));
@@ -70,22 +74,21 @@ public record ClusterHealthFinding(Level level, String title, String explanation
                     "See the errors and retry them.",
                     "/admin/tasks?state=dead-letter"));
         }
-        long repairs = tasks.openRepairs();
-        if (repairs > 0) {
-            findings.add(new ClusterHealthFinding(
-                    Level.INFO,
-                    "Restoring the redundancy of " + FORMAT.count(repairs, "file", "files"),
-                    "They survive fewer failures until then. The repair needs no action.",
-                    CLUSTER_PAGE));
-        }
         findings.sort(Comparator.comparing(ClusterHealthFinding::level));
         return findings.stream().limit(MAX_SHOWN).toList();
     }
 
-    private static void addNodeFindings(List<NodeInfo> nodes, TaskCounts tasks, List<ClusterHealthFinding> findings) {
-        Optional<FailureTolerance> redundancy = FailureTolerance.of(nodes);
-        String risk =
-                redundancy.map(tolerance -> " " + tolerance.summary() + ".").orElse("");
+    private static ClusterHealthFinding of(RedundancyReport.Finding finding) {
+        Level level = switch (finding.severity()) {
+            case BAD -> Level.BAD;
+            case WARN -> Level.WARN;
+            case INFO -> Level.INFO;
+        };
+        return new ClusterHealthFinding(level, finding.title(), finding.explanation(), CLUSTER_PAGE);
+    }
+
+    private static void addNodeFindings(
+            List<NodeInfo> nodes, String risk, TaskCounts tasks, List<ClusterHealthFinding> findings) {
         for (NodeInfo node : nodes) {
             if (UNREACHABLE_STATES.contains(node.state())) {
                 findings.add(new ClusterHealthFinding(
@@ -108,32 +111,6 @@ public record ClusterHealthFinding(Level level, String title, String explanation
                                 CLUSTER_PAGE)));
             }
         }
-        if (findings.stream().noneMatch(finding -> finding.level() == Level.BAD)) {
-            redundancy
-                    .filter(tolerance -> tolerance.disks() == 0 || tolerance.missingDrives() > 0)
-                    .ifPresent(tolerance -> findings.add(redundancyFinding(tolerance, nodes)));
-        }
-    }
-
-    /** Every installation begins on one disk, which is not a fault. With more disks, their owner expects redundancy. */
-    private static ClusterHealthFinding redundancyFinding(FailureTolerance tolerance, List<NodeInfo> nodes) {
-        long disks = nodes.stream()
-                .flatMap(node -> node.drives().stream())
-                .map(NodeInfo.Drive::disk)
-                .distinct()
-                .count();
-        if (disks == 1 && tolerance.missingDrives() == 0) {
-            return new ClusterHealthFinding(
-                    Level.INFO,
-                    "Anvil runs on a single disk",
-                    "If this disk fails, the files are lost. For important data, use several drives, each on a disk of its own.",
-                    CLUSTER_PAGE);
-        }
-        return new ClusterHealthFinding(
-                Level.WARN,
-                tolerance.disks() == 0 ? "The failure of one disk can lose files" : "The redundancy is reduced",
-                tolerance.limits(),
-                CLUSTER_PAGE);
     }
 
     private static void addDriveFindings(NodeInfo node, String risk, List<ClusterHealthFinding> findings) {

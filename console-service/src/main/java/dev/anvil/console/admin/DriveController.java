@@ -2,11 +2,11 @@ package dev.anvil.console.admin;
 
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.DriveShardCount;
-import dev.anvil.client.FailureTolerance;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
+import dev.anvil.model.RedundancyScheme;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ final class DriveController {
                         .filter(other -> other.disk().equals(found.drive().disk())
                                 && !other.driveId().equals(id))
                         .count());
-        model.addAttribute("redundancy", FailureTolerance.of(nodes).orElse(null));
+        model.addAttribute("redundancy", client.administration(session).redundancy());
         return "admin/drive";
     }
 
@@ -83,8 +83,8 @@ final class DriveController {
         model.addAttribute("writable", writable);
         model.addAttribute(
                 "needed",
-                FailureTolerance.of(nodes)
-                        .map(tolerance -> tolerance.scheme().shards())
+                Optional.ofNullable(server.redundancy().scheme())
+                        .map(RedundancyScheme::shards)
                         .orElse(1));
         return "admin/progress :: driveRepair";
     }

@@ -154,6 +154,6 @@ public record Problem(HttpStatus status, String title, String explanation) {
         return new Problem(
                 HttpStatus.SERVICE_UNAVAILABLE,
                 "The store does not answer",
-                "The gateway is busy or not reachable. Your data is safe; try again in a moment.");
+                "The gateway or the catalogue is busy or not reachable. Try again in a moment.");
     }
 }

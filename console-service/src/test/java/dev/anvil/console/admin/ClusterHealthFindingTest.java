@@ -7,6 +7,14 @@ import dev.anvil.client.NodeInfo;
 import dev.anvil.client.RegisteredService;
 import dev.anvil.client.SweepState;
 import dev.anvil.client.TaskCounts;
+import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.redundancy.LastBackup;
+import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.model.redundancy.RedundancyReport.Finding;
+import dev.anvil.model.redundancy.RedundancyReport.Repair;
+import dev.anvil.model.redundancy.RedundancyReport.Severity;
+import dev.anvil.model.redundancy.RedundancyReport.State;
+import dev.anvil.model.redundancy.RedundancyReport.StoredObjects;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -15,6 +23,24 @@ import org.junit.jupiter.api.Test;
 class ClusterHealthFindingTest {
     private static final SweepState RUNNING = new SweepState(false, 1, 0, "");
     private static final TaskCounts IDLE = new TaskCounts(List.of(), 0);
+
+    private RedundancyReport redundancy = report("Survives the loss of 1 disk");
+
+    private static RedundancyReport report(String summary, Finding... findings) {
+        return new RedundancyReport(
+                State.COMPLETE,
+                RedundancyScheme.copies(2),
+                1,
+                0,
+                0,
+                summary,
+                "",
+                new StoredObjects(1, 0, 0, 0, 0, 0),
+                new Repair(0, 0, 0),
+                List.of(),
+                LastBackup.NONE,
+                List.of(findings));
+    }
 
     private static RegisteredService storage(String state, String driveState, long used) {
         return new RegisteredService(
@@ -38,9 +64,13 @@ class ClusterHealthFindingTest {
                         100 - used)));
     }
 
-    private static List<ClusterHealthFinding> of(TaskCounts tasks, SweepState sweep, RegisteredService... services) {
+    private List<ClusterHealthFinding> of(TaskCounts tasks, SweepState sweep, RegisteredService... services) {
         return ClusterHealthFinding.of(
-                new ClusterInfo("", "r", List.of(services), List.of()), tasks, sweep, TrafficTotals.of(List.of()));
+                new ClusterInfo("", "r", List.of(services), List.of()),
+                redundancy,
+                tasks,
+                sweep,
+                TrafficTotals.of(List.of()));
     }
 
     @Test
@@ -50,26 +80,17 @@ class ClusterHealthFindingTest {
     }
 
     @Test
-    void singleDiskIsInformation() {
-        assertThat(of(IDLE, RUNNING, storage("up", "up", 50)))
+    void workingDrivesAndAnEmptyQueueDoNotHideAnUnknownRedundancy() {
+        redundancy = RedundancyReport.unknown(null, "The store does not answer.");
+        assertThat(of(IDLE, RUNNING, storage("up", "up", 50), storage("up", "up", 50)))
                 .extracting(finding -> finding.level() + ": " + finding.title())
-                .containsExactly("INFO: Anvil runs on a single disk");
-    }
-
-    @Test
-    void missingRedundancyWithSeveralDisksIsAWarning() {
-        assertThat(of(IDLE, RUNNING, storage("up", "up", 50), storage("draining", "up", 50)))
-                .extracting(finding -> finding.level() + ": " + finding.title())
-                .containsExactly("WARN: The failure of one disk can lose files");
+                .containsExactly("WARN: The redundancy is unknown");
     }
 
     @Test
     void findingsAreSortedBySeverity() {
-        TaskCounts tasks = new TaskCounts(
-                List.of(
-                        new TaskCounts.Count("repair-blob", "running", 3),
-                        new TaskCounts.Count("expire", "dead-letter", 1)),
-                0);
+        redundancy = report("", new Finding(Severity.INFO, "Anvil runs on a single disk", ""));
+        TaskCounts tasks = new TaskCounts(List.of(new TaskCounts.Count("expire", "dead-letter", 1)), 0);
         assertThat(of(
                         tasks,
                         new SweepState(true, 1, 2, "then"),
@@ -94,6 +115,7 @@ class ClusterHealthFindingTest {
 
     @Test
     void failedDriveIsNamedWithItsReasonAndTheRisk() {
+        redundancy = report("One more failure loses data");
         assertThat(of(IDLE, RUNNING, storage("up", "down", 50), storage("suspect", "up", 0)))
                 .filteredOn(finding -> finding.href().startsWith("/admin/cluster/drives/"))
                 .extracting(finding -> finding.title() + ": " + finding.explanation())

@@ -42,6 +42,7 @@ import dev.anvil.metadata.v1.SweepState;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.crypto.LossConfirmation;
+import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.policy.PublicReadPolicyEditor;
 import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -55,6 +56,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The administration API. It authorizes the calls, lets other services execute them, and then invalidates this
@@ -77,6 +79,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private final OrphanedShardFinder orphanedShardFinder;
     private final NodeDrainAndRemovalHandler nodes;
     private final Optional<NodeInviter> inviter;
+    private final Supplier<RedundancyReport> redundancy;
 
     /** See {@link AdministratorIamExecutor#execute}. */
     interface IamExecutor {
@@ -95,6 +98,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
             SettingAdministration settings,
             LocalAddressFilter addresses,
             Optional<NodeInviter> inviter,
+            Supplier<RedundancyReport> redundancy,
             BiFunction<dev.anvil.catalogue.bucket.Bucket, ReplicationTarget, ReplicationTarget> targetPreparer) {
         this.damagedBlobFinder = new DamagedBlobFinder(storageNodes);
         this.orphanedShardFinder = new OrphanedShardFinder(storageNodes);
@@ -105,6 +109,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         this.settings = settings;
         this.addresses = addresses;
         this.inviter = inviter;
+        this.redundancy = redundancy;
         this.targetPreparer = targetPreparer;
         this.nodes = new NodeDrainAndRemovalHandler(backends, lockedData);
         this.lockedData = lockedData;
@@ -230,6 +235,8 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         methods.change(AdminServiceGrpc.getSetNodeStateMethod(), nodes::setState);
         methods.change(AdminServiceGrpc.getInviteNodeMethod(), _ -> inviteNode());
         methods.view(AdminServiceGrpc.getCountNodeShardsMethod(), r -> nodes.countShards(r.getNodeId()));
+        methods.view(
+                AdminServiceGrpc.getGetRedundancyMethod(), _ -> RedundancyResponseWriter.message(redundancy.get()));
 
         methods.view(
                 AdminServiceGrpc.getGetSweepStateMethod(), r -> backends.blobs().getSweepState(r));

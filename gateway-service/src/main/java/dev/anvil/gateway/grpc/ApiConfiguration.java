@@ -8,6 +8,7 @@ import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
 import dev.anvil.gateway.outbound.LocalAddressFilter;
+import dev.anvil.gateway.redundancy.RedundancyReporter;
 import dev.anvil.gateway.replication.TargetBucketPreparer;
 import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.object.ObjectLookup;
@@ -83,6 +84,7 @@ class ApiConfiguration {
             StoredSettingCache storedSettings,
             LocalAddressFilter addresses,
             ObjectProvider<NodeInviter> inviter,
+            RedundancyReporter redundancy,
             TargetBucketPreparer targetBuckets) {
 
         return new AdminGrpcService(
@@ -97,6 +99,7 @@ class ApiConfiguration {
                 new SettingAdministration(settingTypes, storedSettings, addresses),
                 addresses,
                 Optional.ofNullable(inviter.getIfAvailable()),
+                redundancy::report,
                 targetBuckets::prepare);
     }
 

@@ -34,6 +34,7 @@ import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.TenantId;
+import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.membership.ClusterView;
@@ -188,6 +189,7 @@ final class MemoryApi implements AutoCloseable {
                                 addresses),
                         addresses,
                         Optional.empty(),
+                        () -> RedundancyReport.unknown(null, "No drive is available."),
                         (_, target) -> target))
                 .intercept(new GrpcAdmissionInterceptor(admission))
                 .intercept(new BearerInterceptor(

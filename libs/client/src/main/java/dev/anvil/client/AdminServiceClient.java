@@ -7,6 +7,7 @@ import dev.anvil.admin.v1.CreateIdentityProviderRequest;
 import dev.anvil.admin.v1.CreateTenantBucketRequest;
 import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
 import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.admin.v1.GetRedundancyRequest;
 import dev.anvil.admin.v1.ImportIdentityRequest;
 import dev.anvil.admin.v1.InviteNodeRequest;
 import dev.anvil.admin.v1.InviteNodeResponse;
@@ -70,6 +71,8 @@ import dev.anvil.metadata.v1.UpdateBucketRequest;
 import dev.anvil.metadata.v1.UpdateRegionRequest;
 import dev.anvil.metadata.v1.UpdateTenantRequest;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.model.redundancy.RedundancyReport;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -541,6 +544,20 @@ public final class AdminServiceClient {
 
     public Rebalancing rebalancing() {
         return Rebalancing.of(withDeadline().getRebalancing(GetRebalancingRequest.getDefaultInstance()));
+    }
+
+    /** Returns which failures the store survives now. */
+    public RedundancyReport redundancy() {
+        try {
+            return RedundancyResponseReader.report(
+                    withDeadline().getRedundancy(GetRedundancyRequest.getDefaultInstance()));
+        } catch (StatusRuntimeException e) {
+            return switch (e.getStatus().getCode()) {
+                case UNIMPLEMENTED -> RedundancyReport.unknown(null, "The gateway is of an earlier release.");
+                case UNAVAILABLE, DEADLINE_EXCEEDED -> RedundancyReport.unknown(null, "The store does not answer.");
+                default -> throw e;
+            };
+        }
     }
 
     /** Pauses the rebalancing, or resumes it. */

@@ -1,11 +1,13 @@
 package dev.anvil.client;
 
+import dev.anvil.model.redundancy.RedundancyReport;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -164,6 +166,15 @@ public record NodeInfo(
 
     public boolean isDecommissioned() {
         return state.equals("decommissioned");
+    }
+
+    /** Returns why the node must not be switched off even without shards, if it runs the included PostgreSQL. */
+    public Optional<String> catalogueWarning(RedundancyReport redundancy) {
+        return redundancy.catalogue().stream()
+                .filter(server -> !server.isExternal() && server.host().equals(name) && roles.contains("metadata"))
+                .findFirst()
+                .map(server -> "The catalogue is in " + server.place() + ", and a drain does not move it. No object can"
+                        + " be read without it: run `anvil admin database move` there before you stop that node.");
     }
 
     public boolean hasUnreachableDrives() {

@@ -26,9 +26,4 @@ public record TaskCounts(List<Count> counts, long outbox) {
                 .mapToLong(Count::count)
                 .sum();
     }
-
-    /** Returns the number of repairs that wait or run. */
-    public long openRepairs() {
-        return count("repair-blob", "pending") + count("repair-blob", "running");
-    }
 }

@@ -231,12 +231,28 @@ final class PlacementTest {
         }
     }
 
-    private static int toleratedNodeFailures(List<PlacementDrive> drives, RedundancyScheme scheme) {
-        return new FailureToleranceEstimator(drives, scheme).toleratedFailures(PlacementDrive::node, scheme.parity());
+    /** Returns how many nodes may fail for the worst of many blobs, if those with most of its shards fail first. */
+    private int toleratedNodeFailures(List<PlacementDrive> drives, RedundancyScheme scheme) {
+        PlacementView view = new PlacementView(drives);
+        int worst = Integer.MAX_VALUE;
+        for (BlobId blob : blobs(128)) {
+            Map<NodeId, Integer> perNode = new HashMap<>();
+            for (DriveId drive : view.drivesFor(blob).subList(0, scheme.shards())) {
+                perNode.merge(view.drive(drive).orElseThrow().node(), 1, Integer::sum);
+            }
+            int lost = 0;
+            int nodes = 0;
+            for (int shards : perNode.values().stream().sorted().toList().reversed()) {
+                lost += shards;
+                nodes += lost <= scheme.parity() ? 1 : 0;
+            }
+            worst = Math.min(worst, nodes);
+        }
+        return worst;
     }
 
     @Test
-    void computesHowManyNodesMayFail() {
+    void spreadsShardsSoThatNodesMayFail() {
         RedundancyScheme four = new RedundancyScheme(4, 2);
         RedundancyScheme eight = new RedundancyScheme(8, 4);
         assertThat(toleratedNodeFailures(cluster(1, 1, 6), four)).isZero();

@@ -29,10 +29,21 @@ class DatabaseConfiguration {
     @Bean
     DatabaseHealth databaseHealth(
             @Global ObjectProvider<FailFastDataSource> global, @Regional ObjectProvider<FailFastDataSource> regional) {
+        return new DatabaseHealth(bySchema(global, regional));
+    }
+
+    @Bean
+    CatalogueCopiesReader catalogueCopiesReader(
+            @Global ObjectProvider<FailFastDataSource> global, @Regional ObjectProvider<FailFastDataSource> regional) {
+        return new CatalogueCopiesReader(bySchema(global, regional));
+    }
+
+    private static Map<Schema, FailFastDataSource> bySchema(
+            ObjectProvider<FailFastDataSource> global, ObjectProvider<FailFastDataSource> regional) {
         Map<Schema, FailFastDataSource> databases = new LinkedHashMap<>();
         regional.ifAvailable(dataSource -> databases.put(Schema.REGIONAL, dataSource));
         global.ifAvailable(dataSource -> databases.put(Schema.GLOBAL, dataSource));
-        return new DatabaseHealth(databases);
+        return databases;
     }
 
     @Bean

@@ -1,11 +1,15 @@
 package dev.anvil.metadata.rpc;
 
+import dev.anvil.catalogue.peer.CopiesProtoConverter;
+import dev.anvil.metadata.database.CatalogueCopiesReader;
 import dev.anvil.metadata.database.DatabaseHealth;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc;
 import dev.anvil.metadata.v1.CheckDatabasesRequest;
 import dev.anvil.metadata.v1.CheckDatabasesResponse;
+import dev.anvil.metadata.v1.CopiesDescription;
 import dev.anvil.metadata.v1.DatabaseState;
+import dev.anvil.metadata.v1.DescribeCopiesRequest;
 import java.util.Locale;
 import org.springframework.stereotype.Component;
 
@@ -13,11 +17,17 @@ import org.springframework.stereotype.Component;
 final class CatalogueHealthService extends UnaryGrpcService {
     private final DatabaseHealth databases;
     private final DatabaseSpaceGuard space;
+    private final CatalogueCopiesReader copies;
 
-    CatalogueHealthService(DatabaseHealth databases, DatabaseSpaceGuard space) {
+    CatalogueHealthService(DatabaseHealth databases, DatabaseSpaceGuard space, CatalogueCopiesReader copies) {
         super(CatalogueHealthGrpc.getServiceDescriptor());
         this.databases = databases;
         this.space = space;
+        this.copies = copies;
+    }
+
+    CopiesDescription describeCopies(DescribeCopiesRequest request) {
+        return CopiesProtoConverter.message(copies.read());
     }
 
     CheckDatabasesResponse checkDatabases(CheckDatabasesRequest request) {

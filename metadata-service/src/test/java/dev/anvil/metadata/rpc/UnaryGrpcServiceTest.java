@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc;
 import dev.anvil.metadata.v1.CheckDatabasesRequest;
 import dev.anvil.metadata.v1.CheckDatabasesResponse;
+import dev.anvil.metadata.v1.CopiesDescription;
+import dev.anvil.metadata.v1.DescribeCopiesRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -22,6 +24,11 @@ class UnaryGrpcServiceTest {
         @SuppressWarnings("unused") // It is found by its name.
         CheckDatabasesResponse checkDatabases(CheckDatabasesRequest request) {
             return CheckDatabasesResponse.newBuilder().setFull(true).build();
+        }
+
+        @SuppressWarnings("unused") // It is found by its name.
+        CopiesDescription describeCopies(DescribeCopiesRequest request) {
+            return CopiesDescription.getDefaultInstance();
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.anvil.standalone.output;
 
 import dev.anvil.cli.instance.InvokedCommandName;
-import dev.anvil.client.FailureTolerance;
+import dev.anvil.cli.output.HumanReadableText;
+import dev.anvil.cli.output.RedundancyFormatter;
+import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.standalone.peer.InitialTenantCreator;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
@@ -14,7 +16,7 @@ public record ReadyMessage(
         Optional<InitialTenantCreator.InitialAccessKey> accessKey,
         boolean showSecret,
         Optional<String> console,
-        Optional<FailureTolerance> redundancy) {
+        Optional<RedundancyReport> redundancy) {
     /** This line is in every message. */
     private static final String LAST_ADDRESS = "environment file  ";
 
@@ -74,12 +76,25 @@ public record ReadyMessage(
                 showSecret ? key.secret() : "in the environment file",
                 settings.drives(),
                 settings.folder().drives(),
-                redundancy.map(FailureTolerance::text).orElse("no drive is available yet"),
+                redundancy.map(ReadyMessage::redundancyLines).orElse("unknown"),
                 settings.cluster().listen(),
                 settings.managementUrl(),
                 settings.folder().env(),
                 suggestions().indent(2));
         out.flush();
+    }
+
+    private static String redundancyLines(RedundancyReport report) {
+        StringBuilder lines = new StringBuilder(report.text());
+        report.catalogue()
+                .forEach(server ->
+                        lines.append("\n  catalogue               ").append(RedundancyFormatter.server(server)));
+        if (report.isKnown()) {
+            report.warnings()
+                    .forEach(finding ->
+                            lines.append("\n  WARNING                 ").append(finding.text()));
+        }
+        return HumanReadableText.escapedLines(lines.toString());
     }
 
     /** A node that is added to a cluster serves the buckets that exist already. */

@@ -5,16 +5,20 @@ import dev.anvil.gateway.GatewayApplication;
 import dev.anvil.gateway.grpc.NodeInviter;
 import dev.anvil.gateway.http.ReadinessCondition;
 import dev.anvil.gateway.http.oneport.InterNodeRelayTarget;
+import dev.anvil.gateway.redundancy.RedundancyReporter;
 import dev.anvil.gc.GcWorkerApplication;
 import dev.anvil.membership.MembershipApplication;
 import dev.anvil.membership.peer.KeyDerivedNodeId;
 import dev.anvil.metadata.MetadataApplication;
 import dev.anvil.metadata.database.MovedDatabaseUrls;
 import dev.anvil.metadata.peer.MembershipRegistration;
+import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
@@ -394,6 +398,21 @@ public final class ServiceLauncher implements AutoCloseable {
         return membership == null
                 ? ""
                 : membership.context().getBean(KeyDerivedNodeId.class).node().toString();
+    }
+
+    /** Which failures the store survives now; empty if this node has no gateway. */
+    public Optional<RedundancyReport> redundancy() {
+        return ofGateway(RedundancyReporter.class).map(RedundancyReporter::report);
+    }
+
+    /** The cluster as the gateway sees it; empty if this node has none. */
+    public Optional<ClusterView> gatewayView() {
+        return ofGateway(MembershipLink.class).map(MembershipLink::current);
+    }
+
+    private <T> Optional<T> ofGateway(Class<T> type) {
+        return Optional.ofNullable(running.get(GATEWAY))
+                .map(gateway -> gateway.context().getBean(type));
     }
 
     private HostPort localAddress(String name) {

@@ -44,7 +44,7 @@ enum Module {
             case ERASURE, CHECKSUM -> EnumSet.of(NATIVECODE);
             case PLACEMENT, RUNTIME, POLICY -> EnumSet.of(MODEL);
             case SIGNATURE, SELECT -> EnumSet.of(MODEL, S3);
-            case CLIENT -> EnumSet.of(MODEL, PLACEMENT, S3);
+            case CLIENT -> EnumSet.of(MODEL, S3);
             case BLOB -> EnumSet.of(MODEL, ERASURE, PLACEMENT, RUNTIME);
             case CATALOGUE -> EnumSet.of(MODEL, RUNTIME, S3);
             case COPIER -> EnumSet.of(MODEL, RUNTIME, S3, CATALOGUE);

@@ -112,7 +112,7 @@ class GrowingClusterIT {
         assertThat(list).contains("\"state\": \"up\"", "\"capacityBytes\": ", "\"since\": \"");
         assertThat(second.anvil("status", "--json").succeeded().output())
                 .contains("\"nodes\": [", "\"state\": \"up\"", "\"driveId\"");
-        assertThat(second.anvil("status").succeeded().output()).contains("2 up").contains("2+2");
+        assertThat(second.anvil("status").succeeded().output()).contains("2 up", "2+2", "has the only catalogue");
     }
 
     @Test
@@ -144,7 +144,7 @@ class GrowingClusterIT {
                 Duration.ofSeconds(20),
                 () -> second.anvil("status").succeeded().output().contains("No other member can reach"));
         assertThat(read(second.data().resolve("anvil.log"))).contains("No other member can reach", "PUBLIC_ADDRS");
-        assertThat(first.anvil("status").succeeded().output()).doesNotContain("WARNING  ", "No other member");
+        assertThat(first.anvil("status").succeeded().output()).doesNotContain("No other member");
     }
 
     @Test

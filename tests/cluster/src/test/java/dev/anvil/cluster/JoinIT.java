@@ -109,7 +109,8 @@ class JoinIT {
                         .contains("the gateway answers")
                         .doesNotContain("--endpoint");
                 Tool.Outcome alone = anvil(machines, 1, "status");
-                assertThat(alone.output()).contains("refusing requests: the metadata service");
+                assertThat(alone.output())
+                        .contains("refusing requests: the metadata service", "The redundancy is unknown");
                 assertThat(alone.status()).isEqualTo(1);
             } finally {
                 anvil(machines, 1, "down");

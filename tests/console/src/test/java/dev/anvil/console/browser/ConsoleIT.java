@@ -1360,6 +1360,8 @@ class ConsoleIT {
         link("Cluster").click();
         assertThat(page.locator(".drive")).hasCount(1);
         assertThat(page.getByText("Does not survive the loss of a disk")).isVisible();
+        assertThat(page.locator("#catalogue"))
+                .containsText(folder.resolve("data/postgres").toString());
         page.locator(".drive").click();
         assertThat(heading("The drive works")).isVisible();
         assertThat(page.locator(".facts"))
@@ -1372,9 +1374,22 @@ class ConsoleIT {
         click("Drain");
         Locator dialog = page.getByRole(AriaRole.DIALOG);
         assertThat(dialog).containsText("anvil admin nodes drain");
+        assertThat(dialog).containsText("a drain does not move it");
         assertThat(dialog).containsText("No other node has a drive that takes shards");
         assertThat(dialog.getByText("Drain", new Locator.GetByTextOptions().setExact(true)))
                 .isDisabled();
+    }
+
+    @Test
+    void homeWithdrawsItsFindingsWhenItCannotBeRefreshed() {
+        signIn();
+        page.clock().install();
+        page.navigate("/");
+        assertThat(page.locator(".findings")).isVisible();
+        page.route("**/home/status", route -> route.fulfill(new Route.FulfillOptions().setStatus(429)));
+        page.clock().fastForward(10_000);
+        assertThat(page.getByText("its health and its redundancy are unknown")).isVisible();
+        assertThat(page.locator(".findings")).isHidden();
     }
 
     private static void execute(String sql) throws SQLException {

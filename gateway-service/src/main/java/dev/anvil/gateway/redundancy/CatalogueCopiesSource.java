@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.gateway.redundancy;
+
+import dev.anvil.catalogue.redundancy.CatalogueCopies;
+
+/** Tells which copies of the catalogue exist now. */
+@FunctionalInterface
+public interface CatalogueCopiesSource {
+    /** Throws a {@link dev.anvil.runtime.failure.ServiceFailure} if a database does not answer. */
+    CatalogueCopies current();
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.gateway.redundancy;
+
+import dev.anvil.catalogue.redundancy.DriveTopology;
+import dev.anvil.catalogue.redundancy.DriveTopology.Member;
+import dev.anvil.model.NodeId;
+import dev.anvil.model.RedundancyScheme;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The facts about the drives that explain a counted result. Drives of decommissioned nodes are left out.
+ *
+ * @param missing the number of drives that cannot be read
+ * @param disks the number of file systems with drives that can be read
+ * @param writableNodes the number of nodes that take new shards
+ * @param failedFolders the folders in which no node has a drive that works
+ */
+record DriveInventory(
+        int total,
+        int missing,
+        int disks,
+        int nodes,
+        int writableNodes,
+        RedundancyScheme scheme,
+        Set<String> failedFolders) {
+    static DriveInventory of(ClusterView view) {
+        int listed = 0;
+        Set<NodeId> nodes = new HashSet<>();
+        Map<String, Boolean> failed = new HashMap<>();
+        for (NodeView node : view.nodes(NodeRole.STORAGE)) {
+            for (DriveView drive : node.drives()) {
+                // A drive that was moved may be listed for its former node, too.
+                if (node.state() != NodeState.DECOMMISSIONED
+                        && node.equals(view.nodesByDrive().get(drive.id()))) {
+                    listed++;
+                    nodes.add(node.id());
+                    failed.merge(drive.details().folder(), !drive.readable(), Boolean::logicalAnd);
+                }
+            }
+        }
+        failed.entrySet().removeIf(folder -> folder.getKey().isEmpty() || !folder.getValue());
+        int total = listed + view.lostSince().size();
+        List<Member> readable = DriveTopology.of(view).readable();
+        return new DriveInventory(
+                total,
+                total - readable.size(),
+                (int) readable.stream().map(Member::disk).distinct().count(),
+                nodes.size(),
+                (int) readable.stream()
+                        .filter(Member::writable)
+                        .map(Member::node)
+                        .distinct()
+                        .count(),
+                RedundancyScheme.forDrives(Math.max(1, listed)),
+                failed.keySet());
+    }
+
+    boolean areOnOneDisk() {
+        return disks == 1 && missing == 0;
+    }
+
+    boolean shareDisks() {
+        return disks < total - missing;
+    }
+
+    boolean isOnFailedDrive(String path) {
+        return failedFolders.stream().anyMatch(folder -> path.startsWith(folder + "/"));
+    }
+}

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.client;
+
+import dev.anvil.admin.v1.GetRedundancyResponse;
+import dev.anvil.metadata.v1.BackupDescription;
+import dev.anvil.metadata.v1.ServerDescription;
+import dev.anvil.metadata.v1.StandbyDescription;
+import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.redundancy.CatalogueServer;
+import dev.anvil.model.redundancy.CatalogueServer.Standby;
+import dev.anvil.model.redundancy.LastBackup;
+import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.model.redundancy.RedundancyReport.Finding;
+import dev.anvil.model.redundancy.RedundancyReport.Repair;
+import dev.anvil.model.redundancy.RedundancyReport.Severity;
+import dev.anvil.model.redundancy.RedundancyReport.State;
+import dev.anvil.model.redundancy.RedundancyReport.StoredObjects;
+import java.time.Instant;
+
+/** Reads the answer of a gateway about the redundancy. */
+final class RedundancyResponseReader {
+    private RedundancyResponseReader() {}
+
+    static RedundancyReport report(GetRedundancyResponse message) {
+        return new RedundancyReport(
+                switch (message.getState()) {
+                    case STATE_COMPLETE -> State.COMPLETE;
+                    case STATE_COUNTING -> State.COUNTING;
+                    case STATE_DEGRADED -> State.DEGRADED;
+                    case STATE_UNREADABLE -> State.UNREADABLE;
+                    case STATE_UNKNOWN, UNRECOGNIZED -> State.UNKNOWN;
+                },
+                message.getDataShards() == 0
+                        ? null
+                        : new RedundancyScheme(message.getDataShards(), message.getParityShards()),
+                message.getStore().getDisks(),
+                message.getStore().getNodes(),
+                message.getStore().getZones(),
+                message.getSummary(),
+                message.getWeakestPart(),
+                new StoredObjects(
+                        message.getObjects().getDisks(),
+                        message.getObjects().getNodes(),
+                        message.getObjects().getZones(),
+                        message.getDegradedObjects(),
+                        message.getDegradedBytes(),
+                        message.getUnreadableObjects()),
+                new Repair(
+                        message.getRepairedObjects(),
+                        message.getObjectsToRepair(),
+                        message.getRepairRemainingSeconds()),
+                message.getCatalogue().getServersList().stream()
+                        .map(RedundancyResponseReader::server)
+                        .toList(),
+                backup(message.getCatalogue().getLastBackup()),
+                message.getFindingsList().stream()
+                        .map(RedundancyResponseReader::finding)
+                        .toList());
+    }
+
+    private static Finding finding(GetRedundancyResponse.Finding message) {
+        return new Finding(
+                switch (message.getSeverity()) {
+                    case SEVERITY_BAD -> Severity.BAD;
+                    case SEVERITY_INFO -> Severity.INFO;
+                    case SEVERITY_WARN, SEVERITY_UNSPECIFIED, UNRECOGNIZED -> Severity.WARN;
+                },
+                message.getTitle(),
+                message.getExplanation());
+    }
+
+    private static CatalogueServer server(ServerDescription message) {
+        return new CatalogueServer(
+                message.getDatabasesList(),
+                message.getHost(),
+                message.getFolder(),
+                message.getSizeBytes(),
+                message.hasFreeBytes() ? message.getFreeBytes() : null,
+                message.getQuorum(),
+                message.getWantedStandbys(),
+                message.getStandbysList().stream()
+                        .map(RedundancyResponseReader::standby)
+                        .toList());
+    }
+
+    private static Standby standby(StandbyDescription message) {
+        return new Standby(
+                message.getName(),
+                message.getFolder(),
+                switch (message.getState()) {
+                    case STATE_SYNCHRONOUS -> Standby.State.SYNCHRONOUS;
+                    case STATE_CONNECTED -> Standby.State.CONNECTED;
+                    case STATE_ASYNCHRONOUS -> Standby.State.ASYNCHRONOUS;
+                    case STATE_FAILED -> Standby.State.FAILED;
+                    case STATE_BEHIND, STATE_UNSPECIFIED, UNRECOGNIZED -> Standby.State.BEHIND;
+                },
+                message.hasLagBytes() ? message.getLagBytes() : null,
+                message.getSameMachine());
+    }
+
+    private static LastBackup backup(BackupDescription message) {
+        return new LastBackup(
+                message.hasTimeMillis() ? Instant.ofEpochMilli(message.getTimeMillis()) : null,
+                message.getPlace(),
+                message.getOverdue(),
+                message.getFailure());
+    }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.model.redundancy;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The newest complete backup of the catalogue that Anvil has created.
+ *
+ * @param time null if there is none
+ * @param overdue whether it is older than two intervals of the schedule
+ * @param failure why the last attempt has failed; empty if it has not
+ */
+public record LastBackup(@Nullable Instant time, String place, boolean overdue, String failure) {
+    public static final LastBackup NONE = new LastBackup(null, "", false, "");
+
+    public boolean needsAttention() {
+        return overdue || !failure.isEmpty();
+    }
+}

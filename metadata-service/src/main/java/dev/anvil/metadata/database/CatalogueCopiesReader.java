@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.metadata.database;
+
+import dev.anvil.catalogue.redundancy.CatalogueCopies;
+import dev.anvil.model.redundancy.CatalogueServer;
+import dev.anvil.model.redundancy.CatalogueServer.Standby;
+import dev.anvil.model.redundancy.LastBackup;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Asks PostgreSQL which copies of the catalogue exist. Only the included server has the setting {@code anvil.location},
+ * which tells where it and its standbys are. Whether they confirm commits is read in the same way for every server.
+ */
+public final class CatalogueCopiesReader {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private static final String SERVER = """
+            select pg_postmaster_start_time()::text as started,
+                   pg_database_size(current_database()) as size,
+                   coalesce(current_setting('anvil.location', true), '') as location,
+                   case when current_setting('synchronous_commit') in ('off', 'local') then ''
+                        else current_setting('synchronous_standby_names') end as standby_names""";
+
+    /** Without the role pg_monitor, all columns but the name are null. Logical subscribers are not standbys. */
+    private static final String STANDBYS = """
+            select application_name, state, sync_state in ('sync', 'quorum') as confirms,
+                   (greatest(pg_current_wal_flush_lsn(), replay_lsn) - replay_lsn)::bigint as lag,
+                   client_port = -1 or client_addr << '127.0.0.0/8' or client_addr in ('::1', inet_server_addr())
+                       as same_machine
+            from pg_stat_replication r
+            where not exists (select from pg_replication_slots where active_pid = r.pid and slot_type = 'logical')
+            order by application_name, backend_start desc""";
+
+    private static final String BACKUP = """
+            select b.started, coalesce(b.place, '') as place, b.finished < now() - 2 * s.every as overdue,
+                   coalesce(s.failure, '') as failure
+            from backup_status s
+            left join (select * from backup where finished is not null order by number desc limit 1) b on true""";
+
+    private final Map<Schema, DataSource> databases;
+
+    /** @param started distinguishes servers that are behind the same address */
+    private record Database(
+            Schema schema,
+            JdbcClient jdbc,
+            String address,
+            String started,
+            long sizeBytes,
+            String location,
+            SynchronousStandbyNames standbyNames) {}
+
+    CatalogueCopiesReader(Map<Schema, ? extends DataSource> databases) {
+        this.databases = new LinkedHashMap<>(databases);
+    }
+
+    public CatalogueCopies read() {
+        Map<List<?>, List<Database>> byServer = databases.entrySet().stream()
+                .map(entry -> database(entry.getKey(), entry.getValue()))
+                .collect(Collectors.groupingBy(
+                        // Each database can have its own synchronous_commit.
+                        database -> List.of(
+                                database.address(),
+                                database.started(),
+                                database.standbyNames().quorum()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        DataSource regional = databases.get(Schema.REGIONAL);
+        return new CatalogueCopies(
+                byServer.values().stream().map(CatalogueCopiesReader::server).toList(),
+                regional == null ? LastBackup.NONE : lastBackup(regional));
+    }
+
+    private static Database database(Schema schema, DataSource source) {
+        // The rest of the URL can contain passwords.
+        ConnectionCallback<String> hosts =
+                connection -> connection.getMetaData().getURL().split("[/?]", -1)[2];
+        String address = new JdbcTemplate(source).execute(hosts);
+        JdbcClient jdbc = JdbcClient.create(source);
+        return jdbc.sql(SERVER)
+                .query((row, _) -> new Database(
+                        schema,
+                        jdbc,
+                        address,
+                        row.getString("started"),
+                        row.getLong("size"),
+                        row.getString("location"),
+                        SynchronousStandbyNames.parse(row.getString("standby_names"))))
+                .single();
+    }
+
+    private static CatalogueServer server(List<Database> databases) {
+        Database first = databases.getFirst();
+        List<String> names = databases.stream()
+                .map(database -> database.schema().name().toLowerCase(Locale.ROOT))
+                .toList();
+        long size = databases.stream().mapToLong(Database::sizeBytes).sum();
+        int quorum = first.standbyNames().quorum();
+        List<Standby> connected = first.jdbc()
+                .sql(STANDBYS)
+                .query((row, _) -> standby(row, first.standbyNames()))
+                .list();
+        if (first.location().isEmpty()) {
+            return new CatalogueServer(names, first.address(), "", size, null, quorum, Math.max(1, quorum), connected);
+        }
+        JsonNode location = JSON.readTree(first.location());
+        return new CatalogueServer(
+                names,
+                location.required("host").asString(),
+                location.required("folder").asString(),
+                size,
+                location.required("freeBytes").asLong(),
+                quorum,
+                location.required("wantedStandbys").asInt(),
+                location.path("standbys")
+                        .valueStream()
+                        .map(standby -> standbyOnDrive(standby, connected))
+                        .toList());
+    }
+
+    private static Standby standby(ResultSet row, SynchronousStandbyNames synchronous) throws SQLException {
+        String name = row.getString("application_name");
+        boolean named = synchronous.includes(name);
+        Standby.State state = switch (row.getString("state")) {
+            case null -> named ? Standby.State.CONNECTED : Standby.State.ASYNCHRONOUS;
+            case "streaming" ->
+                named && row.getBoolean("confirms") ? Standby.State.SYNCHRONOUS : Standby.State.ASYNCHRONOUS;
+            default -> Standby.State.BEHIND;
+        };
+        return new Standby(name, "", state, row.getObject("lag", Long.class), row.getBoolean("same_machine"));
+    }
+
+    private static Standby standbyOnDrive(JsonNode location, List<Standby> connected) {
+        String name = location.required("name").asString();
+        String folder = location.required("folder").asString();
+        return connected.stream()
+                .filter(standby -> standby.name().equals(name))
+                .findFirst()
+                .map(standby -> new Standby(name, folder, standby.state(), standby.lagBytes(), true))
+                .orElseGet(() -> new Standby(name, folder, Standby.State.FAILED, null, true));
+    }
+
+    private static LastBackup lastBackup(DataSource regional) {
+        return JdbcClient.create(regional)
+                .sql(BACKUP)
+                .query((row, _) -> {
+                    OffsetDateTime started = row.getObject("started", OffsetDateTime.class);
+                    return new LastBackup(
+                            started == null ? null : started.toInstant(),
+                            row.getString("place"),
+                            row.getBoolean("overdue"),
+                            row.getString("failure"));
+                })
+                .single();
+    }
+}
