@@ -27,7 +27,7 @@ class QuorumStepTest {
     private static final List<String> DRIVES = List.of("a", "b", "c", "d", "e");
     private static final int EVENTS = 20_000;
 
-    private enum Rule {
+    enum Rule {
         RECORD_BEFORE_SETTING,
         EARLIER_COMMITS_FIRST,
         WITNESSES

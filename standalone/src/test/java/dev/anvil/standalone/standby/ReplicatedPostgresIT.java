@@ -55,7 +55,6 @@ class ReplicatedPostgresIT {
     private final List<ReplicatedPostgres> started = new ArrayList<>();
     private final List<Path> drives = new ArrayList<>();
     private DataFolder folder;
-    private ReplicatedPostgres postgres;
 
     @BeforeEach
     void createDrives() throws IOException {
@@ -85,7 +84,7 @@ class ReplicatedPostgresIT {
         assertThat(drives)
                 .allSatisfy(
                         drive -> assertThat(drive.resolve("recovery")).content().doesNotContain(KEY));
-        postgres.abandon();
+        started.getLast().abandon();
         kill(standby(copies.getFirst()));
         sql("insert into written select generate_series(1, 100)");
         loseDataFolder();
@@ -124,7 +123,7 @@ class ReplicatedPostgresIT {
 
     @Test
     void foldersOnTheDiskOfThePrimaryGetNothing() throws Exception {
-        postgres = ReplicatedPostgres.start(
+        ReplicatedPostgres postgres = ReplicatedPostgres.start(
                 new StandbyOptions(folder, drives, secrets(KEY), false, System.getenv(), Disk::of), progress);
         started.add(postgres);
 
@@ -311,7 +310,7 @@ class ReplicatedPostgresIT {
     }
 
     private void start(List<Path> folders, String key) throws Exception {
-        postgres = ReplicatedPostgres.start(options(folders, key), progress);
+        ReplicatedPostgres postgres = ReplicatedPostgres.start(options(folders, key), progress);
         started.add(postgres);
         assertThat(postgres.completeStart(progress)).isTrue();
     }
@@ -359,7 +358,7 @@ class ReplicatedPostgresIT {
     }
 
     private void killAll() throws Exception {
-        postgres.abandon();
+        started.getLast().abandon();
         kill(primary());
         for (Path drive : copies()) {
             kill(standby(drive));

@@ -1,7 +1,5 @@
 package dev.anvil.storage.engine;
 
-import static org.assertj.core.api.Assertions.entry;
-
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.segment.RecordLocation;
 import java.util.ArrayList;
