@@ -52,6 +52,9 @@ public interface BlobCatalogue {
     /** Returns how many shards repairs have left behind on the drive, after subtracting the swept ones. */
     long settleAbandonedShards(DriveId drive, long swept);
 
+    /** Reports corrupt or missing shards, so that the census no longer counts them. */
+    int noteBroken(DriveId drive, List<ShardId> shards, String reason);
+
     /** Withdraws the reports of damage for shards that were read completely. */
     void noteIntact(BlobId blob, List<ShardId> shards);
 }

@@ -152,6 +152,7 @@ final class RepairHandler {
             } catch (ShardException e) {
                 refusals.add("drive " + target + ": " + e.getMessage());
             } catch (TooFewShardsException e) {
+                reportDamage(findings);
                 if (e.damages().stream().allMatch(ShardDamage::isLoss)) {
                     // Too many shards are lost, which an operator must see.
                     throw e;
@@ -159,7 +160,14 @@ final class RepairHandler {
                 return Optional.of(String.valueOf(e.getMessage()));
             }
         }
+        reportDamage(findings);
         return Optional.of("slot " + slot + ": no drive accepts the shard " + refusals);
+    }
+
+    /** The damage outlasts this run, and the census would count these shards until the next audit. */
+    private void reportDamage(Findings findings) {
+        findings.unreported.forEach(shard -> catalogue.noteBroken(shard.drive(), List.of(shard.shard()), "repair"));
+        findings.unreported.clear();
     }
 
     private List<DriveId> targetsFor(BlobLayout layout, int slot) {
@@ -181,6 +189,7 @@ final class RepairHandler {
 
         private final Set<Integer> attempted = new HashSet<>();
         private final Set<DriveId> unreachableDrives = new HashSet<>();
+        private final Set<ShardPlacement> unreported = new HashSet<>();
 
         void addLost(int slot, Optional<ShardPlacement> shard) {
             lost.put(slot, shard);
@@ -189,6 +198,7 @@ final class RepairHandler {
         void add(ShardDamage damage) {
             if (damage.isLoss()) {
                 addLost(damage.slot(), Optional.of(damage.shard()));
+                unreported.add(damage.shard());
             } else {
                 unreachableDrives.add(damage.shard().drive());
             }

@@ -36,6 +36,9 @@ public final class FakeCatalogue implements BlobCatalogue {
     /** Shards that are old enough to be garbage if nothing refers to them. */
     public final Set<ShardId> old = new HashSet<>();
 
+    /** Shards that a repair has reported as damaged. */
+    public final Set<ShardId> broken = ConcurrentHashMap.newKeySet();
+
     /** Shards that a repair has found intact. */
     public final Set<ShardId> intact = ConcurrentHashMap.newKeySet();
 
@@ -163,6 +166,12 @@ public final class FakeCatalogue implements BlobCatalogue {
     public long settleAbandonedShards(DriveId drive, long swept) {
         abandonedShards -= swept;
         return abandonedShards;
+    }
+
+    @Override
+    public int noteBroken(DriveId drive, List<ShardId> shards, String reason) {
+        broken.addAll(shards);
+        return shards.size();
     }
 
     @Override

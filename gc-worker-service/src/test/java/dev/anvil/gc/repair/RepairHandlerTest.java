@@ -195,6 +195,18 @@ class RepairHandlerTest {
     }
 
     @Test
+    void damageThatCannotBeRepairedIsReportedForTheCensus() throws InterruptedException {
+        BlobLayout blob = catalogue.live(store());
+        damaged.put(1, ShardFailure.SHARD_UNKNOWN);
+        damaged.put(2, ShardFailure.UNREACHABLE);
+        refusing.addAll(seven);
+
+        assertThat(repair(blob.blob())).isInstanceOf(TaskOutcome.Postponed.class);
+
+        assertThat(catalogue.broken).containsExactly(blob.shard(1).orElseThrow().shard());
+    }
+
+    @Test
     void neverDeletesAnything() throws InterruptedException {
         BlobLayout blob = catalogue.live(store());
         damaged.put(1, ShardFailure.CORRUPT);

@@ -104,6 +104,7 @@ final class BlobTally {
                     row.getInt("placement_version"),
                     length,
                     shards.intact().size() - needed,
+                    shards.damaged() > 0,
                     SqlValues.instantOrNull(row, "repair_noted")));
         }
         return id;

@@ -28,15 +28,20 @@ final class RepairWindow {
     private static final Duration FIRST_REPETITION = Duration.ofSeconds(15);
     private static final Duration LONGEST_INTERVAL = Duration.ofHours(1);
 
-    /** @param requested when the repair was first requested, or null */
+    /**
+     * @param damaged whether shards were reported as damaged. Such reports request repairs beside the window, and are
+     *     repeated for as long as the damage lasts, so a blob that cannot be repaired would never give up its places
+     * @param requested when the repair was first requested or the damage last reported, or null
+     */
     record Candidate(
             UUID blob,
             int placementVersion,
             long length,
             int spareShards,
+            boolean damaged,
             @Nullable Instant requested) {
         int places() {
-            return (int) Math.min(MAX_PLACES_PER_BLOB, 1 + length / BYTES_PER_PLACE);
+            return damaged ? 0 : (int) Math.min(MAX_PLACES_PER_BLOB, 1 + length / BYTES_PER_PLACE);
         }
 
         /** Returns a number that changes whenever the request is to be repeated. */

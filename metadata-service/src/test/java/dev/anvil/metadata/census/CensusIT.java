@@ -232,6 +232,18 @@ class CensusIT {
         assertThat(takeRequests()).hasSize(16);
     }
 
+    /** Drives and readers repeat their reports, so these requests never become old. */
+    @Test
+    void blobsThatAreDamagedBeyondRepairDoNotBlockOtherRepairs() {
+        put(RANGE, SPREAD).forEach(blob -> blob.shards().values().forEach(CensusIT::damage));
+        BlobId repairable = put(1, List.of(1, 2, 3, 4, 6, 7)).getFirst().blob();
+        lose(2);
+
+        countAll();
+
+        assertThat(takeRequests()).contains(repairable);
+    }
+
     @Test
     void weakestBlobsOvertakeAllOthers() {
         put(40, SPREAD);
