@@ -125,6 +125,18 @@ begin
     end if;
 end $$;
 
+-- These blobs have a damaged shard on the drive. It counts like a repaired one, because no repair may follow: the blob
+-- may be dead, or have too few shards left.
+create or replace function note_damage_in_backups(p_drive uuid, p_blobs uuid[]) returns void
+language plpgsql set jit = off as $$
+begin
+    update backup b set repaired_drives = repaired_drives || p_drive
+    where number > 0 and p_drive <> all (repaired_drives) and exists (
+        select from blob where blob_id = any (p_blobs) and state = 1 and blob_id <= b.newest_blob
+        union all
+        select from kept_blob k where blob_id = any (p_blobs) and b.number <= k.backup and known_as <= b.newest_blob);
+end $$;
+
 -- Records which drives of each backup are not among those that the cluster has now.
 create or replace function note_drives_of_backups(p_present uuid[]) returns void
 language plpgsql as $$

@@ -239,7 +239,7 @@ language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = o
 declare
     broken uuid;
     shard uuid;
-    noted integer := 0;
+    noted uuid[] := '{}';
 begin
     for broken, shard in
         select y.blob_id, s.id
@@ -259,9 +259,10 @@ begin
         update blob set damaged_shards = damaged_shards || shard, repair_noted = null
         where blob_id = broken and state = 1 and array_position(damaged_shards, shard) is null;
         perform note_damage(broken, p_quiet);
-        noted := noted + 1;
+        noted := noted || broken;
     end loop;
-    return noted;
+    perform note_damage_in_backups(p_drive, noted);
+    return cardinality(noted);
 end $$;
 
 -- The garbage among these shards of a drive (rule S): shards that are older than p_sweep_age by the catalogue's clock

@@ -161,6 +161,26 @@ class KeptBlobsIT {
                 .isEqualTo("{" + RegionalCatalogue.DRIVES.getFirst().value() + "}");
     }
 
+    @Test
+    void damageCountsForTheBackupsOfABlobEvenIfNothingRepairsIt() {
+        BlobId deleted = put(bucket, "deleted");
+        BlobId live = put(bucket, "live");
+        long first = backUp();
+        CATALOGUE.deleteForGood(bucket, "deleted");
+        long second = backUp();
+        BlobId later = put(bucket, "later");
+
+        List<DriveId> drives = RegionalCatalogue.DRIVES;
+        CATALOGUE.blobs.noteBrokenShards(drives.get(0), List.of(ShardId.of(deleted, 0)));
+        CATALOGUE.blobs.noteBrokenShards(drives.get(1), List.of(ShardId.of(live, 1)));
+        CATALOGUE.blobs.noteBrokenShards(drives.get(2), List.of(ShardId.of(later, 2)));
+
+        assertThat(valueOf("repaired_drives", first))
+                .isEqualTo("{%s,%s}", drives.get(0).value(), drives.get(1).value());
+        assertThat(valueOf("repaired_drives", second))
+                .isEqualTo("{%s}", drives.get(1).value());
+    }
+
     private BlobId put(BucketId bucket, String key) {
         lastBirth = lastBirth.plusMillis(1);
         BlobLayout blob = RegionalCatalogue.blob(60, lastBirth);

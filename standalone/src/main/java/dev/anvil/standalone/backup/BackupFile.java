@@ -89,7 +89,9 @@ record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryptio
         try (InstanceLock _ = InstanceLock.acquire(test)
                 .orElseThrow(() -> new ClientFailure("another backup is being tested in " + test))) {
             TemporaryPostgres.delete(test.postgres());
-            if (!TemporaryPostgres.fits(test.root(), manifest().databaseBytes())) {
+            long needed =
+                    TemporaryPostgres.neededBytes(test.root(), manifest().databaseBytes(), folder.existingDrives());
+            if (Files.getFileStore(test.root()).getUsableSpace() < needed) {
                 try (InputStream file = place.read(name)) {
                     encryption.decrypt(name, file).transferTo(OutputStream.nullOutputStream());
                 }

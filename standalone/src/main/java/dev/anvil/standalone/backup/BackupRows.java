@@ -37,7 +37,7 @@ final class BackupRows implements AutoCloseable {
         }
     }
 
-    /** @param lostDrives the drives of the backup that are missing, or of which shards were repaired */
+    /** @param lostDrives the drives of the backup that are missing, or of which shards were damaged or repaired */
     record Row(
             BackupName name,
             String place,
@@ -149,6 +149,15 @@ final class BackupRows implements AutoCloseable {
                 ) as used""", (row, _) -> new Object[] {row.getString(1), row.getInt(2), name.value()})
                 .getFirst();
         session.update("update backup set drives = ?::uuid[], spare_shards = ? where name = ?", values);
+        String damagedDrives = snapshot.text("""
+                select coalesce(array_agg(distinct encode(substr(placement, at + 1, 16), 'hex')::uuid), '{}')
+                from blob, generate_series(0, length(placement) - 32, 32) as at
+                where state = 1 and damaged_shards is not null
+                    and encode(substr(placement, at + 17, 16), 'hex')::uuid = any (damaged_shards)""");
+        session.update(
+                "update backup set repaired_drives = repaired_drives || ?::uuid[] where name = ?",
+                damagedDrives,
+                name.value());
     }
 
     /** Returns whether this very catalogue has received the file, whatever address has led to it. */

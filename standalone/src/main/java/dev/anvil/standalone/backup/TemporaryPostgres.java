@@ -1,14 +1,18 @@
 package dev.anvil.standalone.backup;
 
+import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.DatabaseUrls;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,9 +31,23 @@ final class TemporaryPostgres implements AutoCloseable {
         this.root = root;
     }
 
-    /** The write-ahead log of a restore can become as large as the tables. */
-    static boolean fits(Path folder, long databaseBytes) throws IOException {
-        return Files.getFileStore(folder).getUsableSpace() > 2 * databaseBytes + RESERVE_BYTES;
+    /**
+     * Returns the free space for a restore in the folder. Its write-ahead log can become as large as the tables. Drives
+     * on the same file system must not run short meanwhile, or history and the shards of backups would be deleted.
+     */
+    static long neededBytes(Path folder, long databaseBytes, List<Path> drives) throws IOException {
+        Object fileSystem = Files.getAttribute(folder, "unix:dev");
+        long usedByDrives = 0;
+        for (Path drive : drives) {
+            if (Files.isDirectory(drive) && fileSystem.equals(Files.getAttribute(drive, "unix:dev"))) {
+                usedByDrives += Stream.ofNullable(drive.toFile().listFiles())
+                        .flatMap(Stream::of)
+                        .mapToLong(File::length)
+                        .sum();
+            }
+        }
+        long forDrives = Math.round(usedByDrives * DriveView.SCARCE_SHARE / (1 - DriveView.SCARCE_SHARE));
+        return 2 * databaseBytes + RESERVE_BYTES + forDrives;
     }
 
     /** Also stops the server that a killed process has left in the folder. */

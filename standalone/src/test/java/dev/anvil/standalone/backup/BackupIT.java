@@ -118,6 +118,25 @@ class BackupIT {
     }
 
     @Test
+    void shardsThatAreDamagedAlreadyCountAsLost() throws Exception {
+        BackupName name = BackupName.create(Instant.EPOCH, new UUID(2, 2));
+        try (BackupRows rows = BackupRows.open(source);
+                PostgresSession snapshot = PostgresSession.open(source.regional())) {
+            rows.begin(name, "/backups");
+            snapshot.execute("begin");
+            snapshot.update(
+                    "update blob set damaged_shards = drives_in(placement) where blob_id = ?::uuid",
+                    snapshot.text(ADD_BLOB));
+            rows.describe(name, snapshot);
+            snapshot.execute("rollback");
+            BackupRows.Row row = rows.newestFirst().getFirst();
+            rows.forget(name);
+
+            assertThat(row.lostDrives()).isGreaterThan(row.spareShards());
+        }
+    }
+
+    @Test
     void failureIsRecordedAndKeepsNoShards() throws Exception {
         String missing = folder.resolve("not-mounted").toString();
         try (BackupRows rows = BackupRows.open(source)) {
