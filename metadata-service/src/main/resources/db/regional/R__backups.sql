@@ -8,6 +8,14 @@ begin
     return (select number from backup where number <= p_last and p_blob <= newest_blob order by number desc limit 1);
 end $$;
 
+-- Other tools back up an external server, or one that archives its log. Moved shards stay this long for their backups,
+-- because a restore would otherwise lose old objects that no client has touched.
+create or replace function age_of_unknown_backups() returns interval language sql stable
+as $$
+    select case when coalesce(current_setting('anvil.location', true), '') = '' or current_setting('archive_mode') <> 'off'
+        then interval '48 hours' else interval '0' end
+$$;
+
 -- Creates reclaim tasks for blobs that the caller has just made dead, or keeps them. A backup that this function does
 -- not see yet waits for the caller's lock on the table blob, and therefore finds these blobs dead.
 create or replace function reclaim_or_keep(p_blobs uuid[], p_reclaim_delay interval, p_known_as uuid default null)
@@ -33,6 +41,8 @@ as $$ select encode(substr(sha256(uuid_send(p_bucket) || convert_to(p_key, 'UTF8
 create or replace function give_up_blobs(p_blobs uuid[], p_loss text) returns void
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off as $$
 begin
+    -- Moved shards may also be waiting for unknown backups.
+    update blob set dead_at = clock_timestamp() where blob_id = any (p_blobs) and dead_at > clock_timestamp();
     with gone as (
         delete from kept_blob where blob_id = any (p_blobs) returning *
     ), marked as (

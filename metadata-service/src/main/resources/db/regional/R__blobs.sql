@@ -158,6 +158,7 @@ declare
     retired bytea;
     is_valid boolean;
     refusal text;
+    delay interval := greatest(p_reclaim_delay, case when not p_needs_space then age_of_unknown_backups() end);
 begin
     select * into known from blob where blob_id = p_blob for update;
     if not found or known.state <> 1 then
@@ -195,8 +196,8 @@ begin
     select string_agg(case when position(slot in merged) > 0 then nothing else slot end, '' order by at) into retired
     from generate_series(0, length(known.placement) - 32, 32) as at, substr(known.placement, at + 1, 32) as slot;
     insert into blob (blob_id, length, born, dead_at, refs, unit_bytes, data, parity, state, placement, retired_from)
-    values (p_retired, known.length, clock_timestamp(), clock_timestamp(), 0, known.unit_bytes, known.data,
-        known.parity, 2, retired, p_blob);
+    values (p_retired, known.length, clock_timestamp(), clock_timestamp() + delay - p_reclaim_delay, 0,
+        known.unit_bytes, known.data, known.parity, 2, retired, p_blob);
     -- The ids of these shards are not derived from p_retired. Without these rows, the sweep would delete them early, and
     -- count them as signs of a catalogue that lost rows.
     insert into stray_shard (shard_id, drive_id, blob_id)
@@ -204,7 +205,7 @@ begin
     from generate_series(0, length(retired) - 32, 32) as at, substr(retired, at + 1, 32) as slot
     where slot <> nothing
     on conflict (shard_id, drive_id) do update set blob_id = excluded.blob_id;
-    perform reclaim_or_keep(array[p_retired], p_reclaim_delay, p_blob);
+    perform reclaim_or_keep(array[p_retired], delay, p_blob);
     if p_needs_space then
         perform give_up_blobs(array[p_retired], 'SPACE');
     end if;

@@ -167,6 +167,8 @@ public final class CensusCounter {
                         where after_id = (
                             select after_id from census_range
                             where audited not between now() - ?::interval and clock_timestamp()
+                                -- A restored catalogue may refer to shards that were deleted since.
+                                or audited < (select halted_at from catalogue where halted_at < now())
                             order by audited limit 1 for update skip locked)
                         returning after_id, last_id""")
                 .param(SqlValues.interval(interval))

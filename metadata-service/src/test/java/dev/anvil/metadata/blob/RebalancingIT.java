@@ -77,7 +77,9 @@ class RebalancingIT {
         assertThat(layoutOf("k").shards()).isEqualTo(expected);
         assertThat(retired.layout().shards())
                 .isEqualTo(Map.of(1, blob.shards().get(1), 4, blob.shards().get(4)));
-        assertThat(retired.reclaimableIn()).isLessThanOrEqualTo(CATALOGUE.blobs.reclaimDelay());
+        assertThat(retired.reclaimableIn())
+                .as("other tools may have backups of an external server")
+                .isBetween(Duration.ofHours(47), Duration.ofHours(48));
         assertThat(garbage(blob)).isEmpty();
         assertThat(garbage(replacements)).isEmpty();
 
@@ -93,7 +95,7 @@ class RebalancingIT {
         BlobLayout before = layoutOf("k");
         BlobLayout wider = replacements(blob, EIGHT_FOUR, IntStream.range(0, 12).toArray());
 
-        assertThat(CATALOGUE.blobs.replaceShards(wider, 1, false)).isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(wider, 1, true)).isTrue();
 
         assertThat(layoutOf("k")).isEqualTo(wider);
         BlobStatus.Dead retired = lastRetired();

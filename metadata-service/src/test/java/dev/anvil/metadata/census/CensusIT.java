@@ -284,6 +284,18 @@ class CensusIT {
                 .doesNotHaveDuplicates();
     }
 
+    @Test
+    void aRestoredCatalogueIsAuditedAtOnce() {
+        sql("update census_range set audited = now() - interval '1 minute'");
+        assertThat(counter.takeAuditRange(Duration.ofHours(1))).isEmpty();
+        sql("update catalogue set halted_at = now() - interval '1 second'");
+        try {
+            assertThat(counter.takeAuditRange(Duration.ofHours(1))).isPresent();
+        } finally {
+            sql("update catalogue set halted_at = null");
+        }
+    }
+
     /** The truth comes from trying every set of failures. */
     @Test
     void neverPromisesMoreThanIsTrueAndBecomesExact() {

@@ -115,7 +115,7 @@ final class AotContextGenerator extends ContextAotProcessor {
         for (Path proxies : filesIn(generated, 2, folder -> folder.endsWith("classes"))) {
             FileSystemUtils.copyRecursively(proxies, classes);
         }
-        // This JVM gives all objects the same hash code, which would make the compiler several times slower.
+        // This JVM gives all objects the same hash code, which would degrade the hash tables of the compiler.
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
                 "-J-XX:TieredStopAtLevel=1",
