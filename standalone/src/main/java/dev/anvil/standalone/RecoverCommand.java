@@ -116,12 +116,10 @@ final class RecoverCommand implements Callable<Integer> {
         System.out.println(result.doubt()
                 .map(doubt -> "It cannot be shown that the last writes are included: " + doubt + ".")
                 .orElse("No acknowledged write is missing from the catalogue."));
-        if (result.missingDisks() > 0) {
+        if (result.missingDrives() > 0) {
             System.out.printf(
-                    "%s missing. Mount new ones in %s, so that the objects can be repaired.%n",
-                    result.missingDisks() == 1
-                            ? "1 disk with drives is"
-                            : result.missingDisks() + " disks with drives are",
+                    "At least %s missing. Mount new disks in %s, so that the objects can be repaired.%n",
+                    result.missingDrives() == 1 ? "1 drive is" : result.missingDrives() + " drives are",
                     folder.drives());
         }
         if (dryRun) {

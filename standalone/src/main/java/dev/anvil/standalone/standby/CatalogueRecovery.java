@@ -60,9 +60,9 @@ public final class CatalogueRecovery implements AutoCloseable {
     /**
      * @param source the drive with the newest copy
      * @param doubt why it cannot be shown that the copy has every acknowledged write; empty if it can
-     * @param missingDisks the disks with drives that were not found
+     * @param missingDrives how many of the witnesses were not found; their disks may have had further drives
      */
-    public record Result(Path source, Optional<String> doubt, long missingDisks) {}
+    public record Result(Path source, Optional<String> doubt, long missingDrives) {}
 
     private final DataFolder folder;
     private final PostgresFolder primary;

@@ -72,6 +72,13 @@ final class PrimarySession implements AutoCloseable {
                 .set();
     }
 
+    /** Includes the standbys whose log the primary has given up. */
+    Set<String> allSlots() {
+        return jdbc.sql("select slot_name from pg_replication_slots")
+                .query((row, _) -> row.getString(1))
+                .set();
+    }
+
     void createSlot(String name) {
         var _ = jdbc.sql("select pg_create_physical_replication_slot(?, true)")
                 .param(name)

@@ -117,7 +117,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
         PrimaryRecords records = new PrimaryRecords(folder);
         StandbyDrives drives = new StandbyDrives(options, PostgresTools.of(folder, options.environment()));
         drives.inspect(Optional.empty(), false, FIRST_INSPECTION_TIMEOUT);
-        compareWithDrives(options.folder(), records, drives.newestRecord());
+        compareWithDrives(options.folder(), records, drives);
         ReplicatedPostgres postgres = new ReplicatedPostgres(options, records, drives, progress);
         try {
             postgres.awaitStandbys(progress);
@@ -130,8 +130,9 @@ public final class ReplicatedPostgres implements AutoCloseable {
     }
 
     /** The copies must not be overwritten with an older catalogue, unless the operator has restored it. */
-    private static void compareWithDrives(DataFolder folder, PrimaryRecords records, Optional<RecoveryRecord> onDrives)
+    private static void compareWithDrives(DataFolder folder, PrimaryRecords records, StandbyDrives drives)
             throws IOException {
+        Optional<RecoveryRecord> onDrives = drives.newestRecord();
         Path restored = new PostgresFolder(folder.postgres()).restored();
         Optional<RecoveryRecord> own = records.newest();
         boolean outdated = onDrives.isPresent()
@@ -140,7 +141,8 @@ public final class ReplicatedPostgres implements AutoCloseable {
                         || onDrives.get().isNewerThan(own.get()));
         if (outdated
                 && Files.notExists(restored)
-                && !onDrives.orElseThrow().quorum().standbys().isEmpty()) {
+                && (drives.haveCopies()
+                        || !onDrives.orElseThrow().quorum().standbys().isEmpty())) {
             throw olderThanCopies(folder);
         }
         Optional<RecoveryRecord> known = onDrives.or(() -> own);
@@ -169,12 +171,26 @@ public final class ReplicatedPostgres implements AutoCloseable {
     public static void withdraw(StandbyOptions options) throws IOException, InterruptedException {
         PostgresFolder folder = new PostgresFolder(options.folder().postgres());
         PrimaryRecords records = new PrimaryRecords(folder);
-        Optional<RecoveryRecord> last = records.newest();
+        if (records.newest().isEmpty()
+                && options.drives().stream().noneMatch(drive -> Files.exists(drive.resolve(RecoveryRecord.FILE)))) {
+            return;
+        }
+        Files.createDirectories(folder.root());
+        StandbyDrives drives = new StandbyDrives(options, PostgresTools.of(folder, options.environment()));
+        drives.inspect(Optional.empty(), false, FIRST_INSPECTION_TIMEOUT);
+        // The data folder may be a new one, after a backup was restored to the other server.
+        boolean newFolder = records.newest().isEmpty();
+        Optional<RecoveryRecord> last = records.newest()
+                .or(() -> drives.newestRecord().filter(record -> record.quorum().confirmations() > 0));
         if (last.isPresent()) {
             records.beginGeneration(
                     last.get().node(), last.get().generation(), last.get().files());
-            new StandbyDrives(options, PostgresTools.of(folder, options.environment()))
-                    .inspect(records.newest(), false, FIRST_INSPECTION_TIMEOUT);
+            Optional<RecoveryRecord> withdrawn = records.newest();
+            if (newFolder) {
+                // A catalogue in this folder must not pass for the origin of the copies.
+                records.forget();
+            }
+            drives.inspect(withdrawn, false, FIRST_INSPECTION_TIMEOUT);
         }
     }
 
@@ -200,10 +216,11 @@ public final class ReplicatedPostgres implements AutoCloseable {
 
     private void awaitStandbys(StartupProgress progress) throws IOException, InterruptedException {
         boolean announced = false;
+        Duration began = now();
         while (true) {
             synchronized (this) {
                 round();
-                if (closed || isReady()) {
+                if (closed || isReady(now().minus(began))) {
                     starting = false;
                     return;
                 }
@@ -224,7 +241,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
         }
     }
 
-    private boolean isReady() {
+    private boolean isReady(Duration waited) {
         Optional<RecoveryRecord> record = records.newest();
         if (record.isEmpty()) {
             return !drives.areBusy();
@@ -234,9 +251,10 @@ public final class ReplicatedPostgres implements AutoCloseable {
         boolean complete = drives.expected().stream()
                 .allMatch(standby -> (isRecorded(standby) && standby.health().isCaughtUp())
                         || now().minus(standby.since()).compareTo(maxWait) > 0);
+        // Copies that keep failing, as those of a damaged primary do, are begun on one drive after the other.
         return confirmed
                 && (isOverdue() || (step instanceof QuorumStep.Done && drives.allHave(record.get())))
-                && complete;
+                && (complete || waited.compareTo(MAX_WAIT_FOR_NEEDED_COPY) > 0);
     }
 
     private boolean isRecorded(StandbyDrive.Standby standby) {
@@ -297,6 +315,11 @@ public final class ReplicatedPostgres implements AutoCloseable {
 
     private void supervise(RecoveryRecord record, PrimarySession primarySession)
             throws IOException, InterruptedException {
+        if (starting
+                && !primarySession.allSlots().containsAll(records.recorded().standbys())) {
+            // The slots of recorded standbys are never dropped, so this is not the data from which they were copied.
+            throw olderThanCopies(options.folder());
+        }
         Map<String, PrimarySession.Progress> reported = observe(primarySession);
         drives.maintain(record, primarySession, primary, startPosition, now());
         Quorum wanted = Quorum.of(drives.expected().stream()
@@ -308,7 +331,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
                 .collect(Collectors.toSet()));
         if (starting
                 && drives.all().stream().anyMatch(standby -> standby.server().state() == StandbyServer.State.AHEAD)) {
-            // Each start lengthens the log of the primary, so a later comparison could miss the difference.
+            // Later starts must be refused too, even if the drive with this copy is away.
             records.forget();
             throw olderThanCopies(options.folder());
         }
@@ -357,6 +380,8 @@ public final class ReplicatedPostgres implements AutoCloseable {
             case QuorumStep.AwaitStandbys _, QuorumStep.Done _ -> {}
         }
         Set<String> needed = new HashSet<>(records.recorded().standbys());
+        needed.addAll(records.proposed().orElse(Quorum.NONE).standbys());
+        needed.addAll(setting.standbys());
         drives.active().forEach(standby -> needed.add(standby.name()));
         primarySession.dropSlotsExcept(needed);
     }
@@ -389,7 +414,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
     private ClientFailure tooFewDrives() {
         Witnesses witnesses = records.witnesses();
         return new ClientFailure("""
-                the catalogue accepts no changes, because its copies are unavailable and fewer than %d of %d disks \
+                the catalogue accepts no changes, because its copies are unavailable and fewer than %d of %d drives \
                 can record that. Mount the disks. If they are lost for good, stop Anvil and run \
                 `%s recover --discard-copies --data %s`\
                 """.formatted(

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,6 +103,10 @@ final class StandbyDrives {
                 .max(RecoveryRecord.OLDEST_FIRST);
     }
 
+    boolean haveCopies() {
+        return usable.stream().anyMatch(drive -> drive.findings().standby().isPresent());
+    }
+
     /** Returns the ids of the drives that have this record. */
     Set<String> having(RecoveryRecord record) {
         return usable.stream()
@@ -139,13 +142,12 @@ final class StandbyDrives {
             // A record that promises nothing does no harm when it is outdated.
             return Witnesses.NONE;
         }
-        Map<Disk, String> firstOfDisk = new HashMap<>();
-        onOtherDisks()
-                .forEach(drive ->
-                        firstOfDisk.putIfAbsent(drive.disk(), drive.findings().driveId()));
-        return Witnesses.of(
-                Set.copyOf(firstOfDisk.values()),
-                options.inNetwork() || onOtherDisks().count() < usable.size());
+        Map<Disk, List<String>> byDisk = onOtherDisks()
+                .collect(Collectors.groupingBy(
+                        Usable::disk,
+                        Collectors.mapping(drive -> drive.findings().driveId(), Collectors.toList())));
+        return Witnesses.onDisks(
+                byDisk.values(), options.inNetwork() || onOtherDisks().count() < usable.size());
     }
 
     List<StandbyDrive.Standby> active() {

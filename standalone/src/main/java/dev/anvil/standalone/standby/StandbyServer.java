@@ -105,7 +105,8 @@ final class StandbyServer {
             LocalServer server = LocalServer.onFreePort(primary.password());
             start(server, maxPosition.isEmpty());
             if (maxPosition.isPresent()) {
-                if (endOfLog(server) > maxPosition.getAsLong()) {
+                long end = endOfLog(server);
+                if (end > maxPosition.getAsLong() || LogComparison.differsBefore(end, folder, primaryFolder)) {
                     LOG.error("A copy of the catalogue is newer than its primary: {}", folder.root());
                     state = State.AHEAD;
                     return;

@@ -1,10 +1,13 @@
 package dev.anvil.standalone.standby;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * The drives that tell whether a {@link RecoveryRecord} is still in force, one for each disk. Its successor comes into
- * force only when enough of them have it. A drive that was away for a month therefore cannot pass for a current one.
+ * The drives that tell whether a {@link RecoveryRecord} is still in force. Its successor comes into force only when
+ * enough of them have it. A drive that was away for a month therefore cannot pass for a current one.
  *
  * @param drives their ids
  * @param required how many of them must have the successor
@@ -26,6 +29,21 @@ record Witnesses(Set<String> drives, int required) {
         int mayFail = objectsElsewhere ? Quorum.MAX_CONFIRMATIONS : 0;
         int half = Math.max(1, drives.size() / 2);
         return new Witnesses(drives, Math.clamp(drives.size() - mayFail, 0, half));
+    }
+
+    /**
+     * Chooses one drive of each disk. On one or two disks it chooses all, because the loss of two drives, which the
+     * objects survive, would otherwise leave no witness.
+     *
+     * @param disks the ids of the drives on each disk
+     */
+    static Witnesses onDisks(Collection<List<String>> disks, boolean objectsElsewhere) {
+        if (objectsElsewhere || disks.size() > Quorum.MAX_CONFIRMATIONS) {
+            return of(disks.stream().map(List::getFirst).collect(Collectors.toSet()), objectsElsewhere);
+        }
+        Witnesses all = of(disks.stream().flatMap(List::stream).collect(Collectors.toSet()), false);
+        // Either disk must be enough without the other.
+        return new Witnesses(all.drives, disks.stream().mapToInt(List::size).reduce(all.required, Math::min));
     }
 
     boolean acceptSuccessorOn(Set<String> written) {

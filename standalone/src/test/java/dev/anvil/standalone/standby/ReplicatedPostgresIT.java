@@ -100,14 +100,15 @@ class ReplicatedPostgresIT {
         start(folder.existingDrives(), KEY);
         assertThat(sql("select count(*) from written")).isEqualTo("100");
         assertThat(sql("select halted_at is null from catalogue")).isEqualTo("t");
-        assertThat(sql("show synchronous_standby_names")).startsWith("ANY 2 (");
+        await().atMost(LIMIT).until(() -> sql("show synchronous_standby_names").startsWith("ANY 2 ("));
     }
 
     @Test
     @RunsIn(Level.CI)
     void lostCopiesAreReplacedAndTheirDrivesCannotPassForCurrent() throws Exception {
         startWithTables();
-        List<Path> pulled = List.of(pull(copies().getFirst()), pull(copies().getLast()));
+        List<Path> copies = copies();
+        List<Path> pulled = List.of(pull(copies.getFirst()), pull(copies.getLast()));
 
         awaitThreeCopies();
         sql("insert into written values (1)");
@@ -201,10 +202,7 @@ class ReplicatedPostgresIT {
     void anOlderPrimaryDoesNotOverwriteItsCopies() throws Exception {
         startWithTables();
         stop();
-        Path older = root.resolve("older");
-        new Tool(root, Map.of())
-                .run("cp", "-a", folder.postgres().toString(), older.toString())
-                .succeeded();
+        Path older = snapshot(folder.postgres());
         start(drives, KEY);
         sql("insert into written values (1)");
         stop();
@@ -221,12 +219,81 @@ class ReplicatedPostgresIT {
     }
 
     @Test
+    void anOlderPrimaryIsRefusedAlthoughItsLogHasBecomeLonger() throws Exception {
+        List<Path> one = drives.subList(0, 1);
+        start(one, KEY);
+        stop();
+        Path older = snapshot(folder.postgres());
+        runAlone("create table harmless ()");
+        start(one, KEY);
+        sql("create table written ()");
+        stop();
+        FileSystemUtils.deleteRecursively(folder.postgres());
+        Files.move(older, folder.postgres());
+
+        runAlone("create table other as select generate_series(1, 100000)");
+
+        assertThatThrownBy(() -> start(one, KEY)).hasMessageContaining("is older than its copies");
+    }
+
+    @Test
+    void dataFromBeforeTheCopiesDoesNotReplaceThem() throws Exception {
+        List<Path> one = drives.subList(0, 1);
+        runAlone("select 1");
+        Path older = snapshot(primary().data());
+        start(one, KEY);
+        sql("create table written as select 1");
+        stop();
+        Path current = Files.move(primary().data(), root.resolve("current"));
+        Files.move(older, primary().data());
+
+        assertThatThrownBy(() -> start(one, KEY)).hasMessageContaining("is older than its copies");
+
+        FileSystemUtils.deleteRecursively(primary().data());
+        Files.move(current, primary().data());
+        start(one, KEY);
+        assertThat(sql("select count(*) from written")).isEqualTo("1");
+    }
+
+    @Test
+    void theFirstDriveOfTheOnlyOtherDiskMayBeLost() throws Exception {
+        StandbyOptions options = new StandbyOptions(
+                folder,
+                drives,
+                secrets(KEY),
+                false,
+                System.getenv(),
+                path -> new Disk(drives.contains(path) ? "drives" : "system", false));
+        start(options);
+        stop();
+        for (Path drive : Set.copyOf(List.of(drives.getFirst(), copies().getFirst()))) {
+            FileSystemUtils.deleteRecursively(drive);
+        }
+
+        start(options);
+
+        assertThat(recorded()).isEqualTo(Quorum.of(Set.of(nameOn(copies().getFirst()))));
+    }
+
+    @Test
+    void aNewDataFolderWithAnotherServerWithdrawsTheCopiesButCannotReplaceThem() throws Exception {
+        List<Path> one = drives.subList(0, 1);
+        start(one, KEY);
+        loseDataFolder();
+
+        ReplicatedPostgres.withdraw(options(one, KEY));
+
+        assertThat(recover(one, KEY, true).doubt()).contains("the instance last ran without these copies");
+        assertThatThrownBy(() -> start(one, KEY)).hasMessageContaining("is older than its copies");
+    }
+
+    @Test
     void withoutMostDrivesTheQuorumIsLoweredOnlyByTheOperator() throws Exception {
         startWithTables();
         stop();
         List<Path> remaining = without(copies().toArray(Path[]::new)).subList(0, 2);
 
-        assertThatThrownBy(() -> start(remaining, KEY)).hasMessageContaining("fewer than 3 of 6 disks");
+        assertThatThrownBy(() -> start(remaining, KEY)).hasMessageContaining("fewer than 3 of 6 drives");
 
         Files.createFile(primary().restored());
         start(remaining, KEY);
@@ -310,9 +377,29 @@ class ReplicatedPostgresIT {
     }
 
     private void start(List<Path> folders, String key) throws Exception {
-        ReplicatedPostgres postgres = ReplicatedPostgres.start(options(folders, key), progress);
+        start(options(folders, key));
+    }
+
+    private void start(StandbyOptions options) throws Exception {
+        ReplicatedPostgres postgres = ReplicatedPostgres.start(options, progress);
         started.add(postgres);
         assertThat(postgres.completeStart(progress)).isTrue();
+    }
+
+    /** Runs the primary without its standbys, as the commands for backups do while the instance is stopped. */
+    private void runAlone(String statement) throws Exception {
+        try (EmbeddedPostgres _ =
+                EmbeddedPostgres.start(folder.postgres(), secrets(KEY).postgresPassword(), System.getenv(), progress)) {
+            sql(statement);
+        }
+    }
+
+    private Path snapshot(Path original) throws Exception {
+        Path copy = root.resolve("snapshot");
+        new Tool(root, Map.of())
+                .run("cp", "-a", original.toString(), copy.toString())
+                .succeeded();
+        return copy;
     }
 
     private void startWithTables() throws Exception {
@@ -334,8 +421,12 @@ class ReplicatedPostgresIT {
             assertThat(drives)
                     .filteredOn(Files::exists)
                     .allSatisfy(drive -> assertThat(recordOn(drive).quorum()).isEqualTo(Quorum.of(names)));
-            assertThat(sql("select count(*) from pg_stat_replication where flush_lsn >= pg_current_wal_flush_lsn()"))
-                    .isEqualTo("3");
+            // The record names a third copy before the primary counts it, and a replaced one may still be connected.
+            String confirming = sql("""
+                    select string_agg(application_name, ',') from pg_stat_replication
+                    having bool_and(sync_state = 'quorum' and coalesce(flush_lsn, '0/0') >= pg_current_wal_flush_lsn())
+                    """);
+            assertThat(confirming.split(",", -1)).containsExactlyInAnyOrderElementsOf(names);
         });
     }
 
