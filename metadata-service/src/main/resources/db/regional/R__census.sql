@@ -68,24 +68,27 @@ create or replace function is_current(r census_range, p_topology uuid, p_equival
 language sql immutable parallel safe
 as $$ select coalesce(r.topology = p_topology or not r.degraded and r.topology = any (p_equivalent), false) $$;
 
--- The ranges to count next. The reasons take turns, so that none of them starves the others.
+-- The ranges to count next. The reasons take turns, so that none of them starves the others. Ids break ties, so that
+-- the order does not depend on where PostgreSQL has put the rows.
 create or replace function due_census_ranges(p_topology uuid, p_equivalent uuid[], p_settled uuid, p_refill boolean)
 returns table (after_id uuid, counted timestamptz) language sql stable as $$
     select r.after_id, r.counted
     from (
-        (select after_id, row_number() over (order by counted) as turn from census_range
+        (select after_id, row_number() over (order by counted, after_id) as turn from census_range
         where after_id = any (array(
             select distinct (
                 select after_id from census_range where after_id < blob_id order by after_id desc limit 1)
             from (select blob_id from changed_blob limit 20000) as changed)))
         union all
-        (select after_id, row_number() over () from census_range r
-        where not is_current(r, p_topology, p_equivalent) limit 256)
+        (select after_id, row_number() over (order by after_id)
+        from (select after_id from census_range r
+            where not is_current(r, p_topology, p_equivalent) limit 256) as outdated)
         union all
-        (select after_id, row_number() over () from census_range where not settled and last_id < p_settled limit 256)
+        (select after_id, row_number() over (order by after_id)
+        from (select after_id from census_range where not settled and last_id < p_settled limit 256) as unsettled)
         union all
-        (select after_id, row_number() over (order by weakest_waiting) from census_range
-        where p_refill and weakest_waiting is not null order by weakest_waiting limit 16)
+        (select after_id, row_number() over (order by weakest_waiting, after_id) from census_range
+        where p_refill and weakest_waiting is not null order by weakest_waiting, after_id limit 16)
         union all
         -- Tasks can be cancelled or lost.
         (select after_id, 1 from census_range
@@ -96,7 +99,7 @@ returns table (after_id uuid, counted timestamptz) language sql stable as $$
         (select after_id, 1
         from census_range, lateral (select counted + case
             when degraded then interval '10 seconds' when not settled then '1 minute' else '1 hour' end) as next (due)
-        where due < now() or counted > clock_timestamp() order by due limit 1)
+        where due < now() or counted > clock_timestamp() order by due, after_id limit 1)
     ) as due
     join census_range r using (after_id)
     group by r.after_id

@@ -68,7 +68,7 @@ class DetachIT {
             Tool.Outcome status = anvil("status", "--json", "--data", data);
             assertThat(status.status()).as(status.output()).isZero();
             assertThat(status.output())
-                    .contains("\"name\": \"storage-node\"", "\"spareShards\": 2", "\"disks\": 0", "drives/drive-4");
+                    .contains("\"name\": \"storage-node\"", "\"parity\": 2", "\"disks\": 0", "drives/drive-4");
             String redundancy = "2+2. Does not survive the loss of a disk. Drives share a disk";
             assertThat(starter.output()).contains(redundancy);
             assertThat(anvil("status", "--data", data).output()).contains(redundancy);

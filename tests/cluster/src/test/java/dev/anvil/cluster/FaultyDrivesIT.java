@@ -389,7 +389,8 @@ class FaultyDrivesIT {
 
     /** The shards of a destroyed segment are unknown after a start, so that only the next audit misses them. */
     private static void awaitRepairs() {
-        Waiting.until("no shard is missing or corrupt", REPAIRED, () -> {
+        // A report that arrives during a repair of its blob takes effect only when the census repeats the request.
+        Waiting.until("no shard is missing or corrupt", REPAIRED.multipliedBy(3), () -> {
             CatalogueVerificationResult.BlobCounts blobs =
                     server.administration().verify(0).blobs();
             return blobs.fine() == blobs.total();
