@@ -20,7 +20,7 @@ import java.util.Set;
  * The facts about the drives that explain a counted result. Drives of decommissioned nodes are left out.
  *
  * @param missing the number of drives that cannot be read
- * @param disks the number of file systems with drives that can be read
+ * @param disks the number of disks with drives that can be read
  * @param writableNodes the number of nodes that take new shards
  * @param failedFolders the folders in which no node has a drive that works
  */

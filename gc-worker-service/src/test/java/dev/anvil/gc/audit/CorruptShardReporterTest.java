@@ -69,7 +69,7 @@ class CorruptShardReporterTest {
     private final class Placements implements ShardPlacementClient {
         @Override
         public Page page(Optional<BlobId> after, int limit) {
-            throw new UnsupportedOperationException("only the audit reads the catalogue");
+            throw new UnsupportedOperationException("only drains list the placements");
         }
 
         @Override
