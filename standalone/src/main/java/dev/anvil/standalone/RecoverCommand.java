@@ -108,7 +108,7 @@ final class RecoverCommand implements Callable<Integer> {
         CatalogueRecovery.Result result;
         try (CatalogueRecovery recovery =
                 new CatalogueRecovery(folder, drives, System.getenv(), new StartupProgress(System.out))) {
-            result = recovery.run(EncryptionKeyPrompt.read(folder, System.getenv()), dryRun);
+            result = recovery.run(EncryptionKeyPrompt.read(folder, System.getenv(), recovery::isKeyOfDrives), dryRun);
         }
         System.out.printf(
                 "%nThe catalogue, the secrets and the settings %s recovered from %s.%n",
@@ -141,6 +141,6 @@ final class RecoverCommand implements Callable<Integer> {
     }
 
     private static String command(String name, DataFolder folder) {
-        return "`" + InvokedCommandName.asTyped() + " " + name + " --data " + folder + "`";
+        return "`" + InvokedCommandName.withFolder(name, folder) + "`";
     }
 }

@@ -28,7 +28,8 @@ final class GarbageSweepCommands {
             })
     int resume(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.resumeSweep(admin.confirmLoss(LossConfirmation.SWEEP)), GarbageSweepCommands::text);
+                server -> server.resumeSweep(admin.confirmLoss(LossConfirmation.SWEEP)),
+                state -> "The sweep is now " + text(state));
     }
 
     private static String text(SweepState state) {

@@ -8,4 +8,9 @@ public final class InvokedCommandName {
         String typed = System.getenv("ANVIL_COMMAND");
         return typed == null || typed.isBlank() ? "anvil" : typed;
     }
+
+    /** Returns a command to suggest. Without its folder, {@code up} would start another, empty store. */
+    public static String withFolder(String arguments, DataFolder folder) {
+        return asTyped() + " " + arguments + " --data " + folder;
+    }
 }

@@ -5,12 +5,14 @@ import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Rebalancing;
+import dev.anvil.client.SweepState;
 import dev.anvil.model.redundancy.RedundancyReport;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -54,6 +56,7 @@ final class InstanceStatusReader {
         Optional<ClusterInfo> view = Optional.empty();
         Optional<Rebalancing> rebalancing = Optional.empty();
         Optional<RedundancyReport> redundancy = Optional.empty();
+        Optional<SweepState> sweep = Optional.empty();
         String state = READY;
         if (hasView) {
             try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
@@ -61,6 +64,7 @@ final class InstanceStatusReader {
                 redundancy = view.flatMap(_ -> fetch(server.administration()::redundancy));
                 try {
                     rebalancing = view.map(_ -> server.administration().rebalancing());
+                    sweep = view.flatMap(_ -> fetch(server.administration()::sweepState));
                 } catch (StatusRuntimeException e) {
                     // The view comes from gossip, whereas this call needs the catalogue, as all objects do.
                     if (e.getStatus().getCode() == Status.Code.UNAVAILABLE) {
@@ -95,8 +99,21 @@ final class InstanceStatusReader {
                 redundancy.orElse(null),
                 health.coder(),
                 rebalancing.orElse(null),
-                Stream.concat(view.map(ClusterInfo::warnings).orElse(List.of()).stream(), health.warnings().stream())
+                Stream.of(
+                                view.map(ClusterInfo::warnings).orElse(List.of()),
+                                health.warnings(),
+                                sweep.map(this::warnings).orElse(List.of()))
+                        .flatMap(List::stream)
                         .toList());
+    }
+
+    private List<String> warnings(SweepState sweep) {
+        if (!sweep.halted()) {
+            return List.of();
+        }
+        return List.of("Deletion of shards is halted after a restore or a recovery, so no space is freed. Check `"
+                + InvokedCommandName.withFolder("admin verify", folder) + "`, and if no newer catalogue exists, run `"
+                + InvokedCommandName.withFolder("admin sweep resume", folder) + "`.");
     }
 
     private static Instant startOf(long pid) {

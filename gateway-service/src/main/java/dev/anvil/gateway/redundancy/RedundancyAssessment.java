@@ -268,7 +268,9 @@ final class RedundancyAssessment {
                     Optional.of(new Finding(
                             severity,
                             subject + " waiting for a missing drive",
-                            "The repair begins when the drive is replaced, or has been away for ANVIL_DRIVE_ABSENCE."));
+                            "Bring it back, or mount an empty disk in its place and restart its node. Otherwise"
+                                    + " they are repaired after ANVIL_DRIVE_ABSENCE, but only if there are more"
+                                    + " drives than an object has shards."));
                 case NO_TARGET ->
                     Optional.of(new Finding(
                             severity,

@@ -79,7 +79,7 @@ public final class LostDriveDetector {
                 || (recordedLosses.contains(drive) && isAbsent(drive));
     }
 
-    /** A new drive is in the folder of this one, so there is no reason to wait for its return. */
+    /** A new drive has taken the place of this one, so there is no reason to wait for its return. */
     private boolean wasReplaced(DriveId drive) {
         return isAbsent(drive)
                 && views.get().nodeOf(drive).isEmpty()

@@ -3,6 +3,7 @@ package dev.anvil.standalone.backup;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.InstanceLock;
+import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
@@ -221,7 +222,7 @@ public final class BackupCommands {
         int run(BackupEnvironment given) throws IOException, SQLException, InterruptedException {
             BackupEnvironment environment = given.withKey();
             try (BackupPlace place = environment.place(requiredPlace(environment, "--from", from))) {
-                BackupFile file = new BackupFile(place, new BackupName(name), environment.encryption());
+                BackupFile file = new BackupFile(place, BackupName.parse(name), environment.encryption());
                 requireFile(place, file.name());
                 if (dryRun) {
                     boolean tested = file.test(environment.folder());
@@ -248,15 +249,19 @@ public final class BackupCommands {
             DataFolder folder = environment.folder();
             Files.createDirectories(folder.root());
             try (InstanceLock _ = InstanceLock.acquire(folder)
-                    .orElseThrow(() -> new ClientFailure("anvil is running in " + folder
-                            + ": stop it and all other nodes with `anvil down` first"))) {
+                    .orElseThrow(() -> new ClientFailure("anvil is running in " + folder + ": stop it with `"
+                            + InvokedCommandName.withFolder("down", folder) + "`, and all other nodes too"))) {
                 new BackupRestorer(environment, file, output::line).restore();
             }
             output.show(Map.of("name", name), () -> """
                     The backup %s was restored. No shards are deleted until you allow it. Continue with:
-                      anvil up
-                      anvil admin verify
-                      anvil admin sweep resume    deletes what was written after the backup""".formatted(name));
+                      %s
+                      %s
+                      %s    # deletes what was written after the backup""".formatted(
+                            name,
+                            InvokedCommandName.withFolder("up", folder),
+                            InvokedCommandName.withFolder("admin verify", folder),
+                            InvokedCommandName.withFolder("admin sweep resume", folder)));
         }
     }
 
@@ -270,7 +275,7 @@ public final class BackupCommands {
 
         @Override
         int run(BackupEnvironment environment) throws IOException, SQLException, InterruptedException {
-            BackupName backup = new BackupName(name);
+            BackupName backup = BackupName.parse(name);
             return environment.withDatabases(databases -> {
                 try (BackupRows rows = BackupRows.open(databases)) {
                     rows.lock();

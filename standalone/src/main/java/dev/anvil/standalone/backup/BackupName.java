@@ -29,6 +29,11 @@ record BackupName(String value) {
                 TIME.format(time) + partOf(catalogue) + HexFormat.of().toHexDigits(new SecureRandom().nextInt()));
     }
 
+    /** Also accepts the name of the file, which a listing of its folder shows. */
+    static BackupName parse(String argument) {
+        return ofFile(argument).orElseGet(() -> new BackupName(argument));
+    }
+
     /** Returns empty for all other files. */
     static Optional<BackupName> ofFile(String file) {
         return Optional.of(file)

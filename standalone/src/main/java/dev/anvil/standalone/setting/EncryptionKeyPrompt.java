@@ -8,29 +8,50 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Finds the encryption key for a command that rebuilds a data folder. */
 public final class EncryptionKeyPrompt {
     private static final String VARIABLE = InstanceVariableNames.SECRET_ENCRYPTION_KEY;
+    private static final Predicate<String> VALID =
+            Pattern.compile("[0-9a-fA-F]{64}").asMatchPredicate();
 
     private EncryptionKeyPrompt() {}
 
     /** Takes the key from the environment, or else from the data folder, or else asks for it. */
     public static String read(DataFolder folder, Map<String, String> environment) throws IOException {
+        return read(folder, environment, _ -> true);
+    }
+
+    /**
+     * Ignores a key in the data folder that does not fit.
+     *
+     * @param fits whether the key in the data folder is the wanted one. A start before the disks were mounted leaves
+     *     a new key there
+     */
+    public static String read(DataFolder folder, Map<String, String> environment, Predicate<String> fits)
+            throws IOException {
         String key = environment.getOrDefault(VARIABLE, "");
         if (key.isBlank() && Files.exists(folder.secrets())) {
-            key = EnvFile.read(folder.secrets()).get(VARIABLE).orElse("");
+            key = EnvFile.read(folder.secrets())
+                    .get(VARIABLE)
+                    .map(String::strip)
+                    .filter(VALID.and(fits))
+                    .orElse("");
         }
         if (key.isBlank() && System.console() != null && System.console().isTerminal()) {
             key = new String(
                     Objects.requireNonNullElse(System.console().readPassword("Encryption key: "), new char[0]));
         }
-        if (!key.strip().matches("[0-9a-fA-F]{64}")) {
+        // The first start shows the key with its name, and so it is kept and pasted.
+        key = key.replace(VARIABLE + "=", "").strip();
+        if (!VALID.test(key)) {
             throw new InvalidSettingException(
                     VARIABLE,
                     key.isBlank() ? "(not set)" : "(" + key.length() + " characters)",
                     "set it to the 64 hexadecimal digits that the first start has shown, and that were in secrets.env");
         }
-        return key.strip();
+        return key;
     }
 }

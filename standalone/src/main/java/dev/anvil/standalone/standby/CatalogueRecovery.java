@@ -142,6 +142,10 @@ public final class CatalogueRecovery implements AutoCloseable {
         return newest;
     }
 
+    public boolean isKeyOfDrives(String encryptionKey) {
+        return InstanceFiles.decrypt(record.files(), encryptionKey).isPresent();
+    }
+
     /** @param dryRun whether the result is discarded */
     public Result run(String encryptionKey, boolean dryRun) throws IOException, InterruptedException {
         InstanceFiles files = InstanceFiles.decrypt(record.files(), encryptionKey)

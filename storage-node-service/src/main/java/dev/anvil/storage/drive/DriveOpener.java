@@ -103,8 +103,9 @@ final class DriveOpener implements AutoCloseable {
                 .map(Claim::folder)
                 .toList());
         Set<DriveId> ids = new HashSet<>();
+        Map<Path, DriveId> replaced = replacedBy(claims);
         for (Claim claim : claims) {
-            drives.add(open(claim, node, ids));
+            drives.add(open(claim, node, ids, Optional.ofNullable(replaced.get(claim.folder()))));
         }
         requireOpenDrive(drives);
         LocalDrives all = new LocalDrives(
@@ -112,6 +113,17 @@ final class DriveOpener implements AutoCloseable {
         saveKnownDrives(all);
         warnIfFilesMayRunOut(all);
         return all;
+    }
+
+    private Map<Path, DriveId> replacedBy(List<Claim> claims) {
+        Map<Path, DriveId> found = new HashMap<>();
+        List<Path> empty = new ArrayList<>();
+        for (Claim claim : claims) {
+            claim.superblock()
+                    .ifPresentOrElse(
+                            block -> found.put(claim.folder(), block.drive()), () -> empty.add(claim.folder()));
+        }
+        return knownDrives.replacedBy(empty, found, settings.folders());
     }
 
     private void warnIfFilesMayRunOut(LocalDrives drives) {
@@ -164,7 +176,7 @@ final class DriveOpener implements AutoCloseable {
         close(opened.remove(folder));
         Set<DriveId> ids = new HashSet<>(others);
         try {
-            return withKnownId(open(claim(folder), node, ids), ids);
+            return withKnownId(open(claim(folder), node, ids, knownDrives.in(folder)), ids);
         } catch (StorageFailure | IOException e) {
             return withKnownId(refused(folder, Optional.empty(), e), ids);
         }
@@ -308,7 +320,7 @@ final class DriveOpener implements AutoCloseable {
         return Runtime.getRuntime().maxMemory() / (2L * settings.folders().size() + 1);
     }
 
-    private LocalDrive open(Claim claim, NodeId node, Set<DriveId> ids) {
+    private LocalDrive open(Claim claim, NodeId node, Set<DriveId> ids, Optional<DriveId> replacedIfEmpty) {
         Path folder = claim.folder();
         Optional<DriveId> knownId = claim.isOf(node)
                 ? claim.superblock().map(Superblock::drive).filter(id -> !ids.contains(id))
@@ -337,7 +349,7 @@ final class DriveOpener implements AutoCloseable {
                     drive,
                     SharedFileSystemDetector.diskId(folder, node),
                     device,
-                    claim.superblock().isEmpty() ? knownDrives.in(folder) : Optional.empty());
+                    claim.superblock().isEmpty() ? replacedIfEmpty : Optional.empty());
         } catch (IOException | RuntimeException e) {
             return refused(folder, knownId, e);
         }

@@ -14,10 +14,12 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +55,30 @@ record LastKnownDriveFolders(Instant at, Map<Path, DriveId> drives, Set<Path> mo
 
     Optional<DriveId> in(Path folder) {
         return Optional.ofNullable(drives.get(folder));
+    }
+
+    /**
+     * Returns the missing drive whose place each empty folder takes. It is the one that was in that folder, or else
+     * one that has lost its folder, because the disks are mounted in another order or at other paths now.
+     *
+     * @param found the drives that are present, by their folders
+     */
+    Map<Path, DriveId> replacedBy(List<Path> empty, Map<Path, DriveId> found, List<Path> configured) {
+        Map<Path, DriveId> missing = new TreeMap<>(drives);
+        missing.values().removeAll(found.values());
+        Iterator<DriveId> displaced = missing.entrySet().stream()
+                .filter(drive -> found.containsKey(drive.getKey()) || !configured.contains(drive.getKey()))
+                .map(Map.Entry::getValue)
+                .iterator();
+        Map<Path, DriveId> replaced = new HashMap<>();
+        for (Path folder : empty) {
+            if (missing.containsKey(folder)) {
+                replaced.put(folder, missing.get(folder));
+            } else if (displaced.hasNext()) {
+                replaced.put(folder, displaced.next());
+            }
+        }
+        return replaced;
     }
 
     /** Returns the mount point at or above the folder that had a disk, which is not mounted now. */

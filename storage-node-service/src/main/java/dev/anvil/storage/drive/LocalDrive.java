@@ -14,7 +14,7 @@ public sealed interface LocalDrive {
      *
      * @param diskId identifies the disk of the folder in the cluster
      * @param device the name of that file system on this machine, such as /dev/sdc1
-     * @param replaced the drive that was in the folder before, if this one has just been created
+     * @param replaced the missing drive whose place this one takes, if it has just been created
      */
     record Open(Path folder, Drive drive, long diskId, String device, Optional<DriveId> replaced)
             implements LocalDrive {

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The drives that a node opens and reports at its start, if some are in use, belong to another catalogue, or are
@@ -120,6 +122,22 @@ class DrivesAtStartIT {
                 .containsExactly(Optional.empty(), Optional.of(lost));
         assertThat(announced().getLast().details().device())
                 .isEqualTo(Files.getFileStore(root).name());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "elsewhere"})
+    void newDriveReplacesTheMissingOneAlthoughTheOthersHaveMoved(String parent) throws IOException {
+        String lost = node.drives().getFirst().getDriveId();
+        node.close();
+        Files.move(root.resolve("drive-1"), root.resolve("pulled"));
+        Path moved = Files.createDirectories(root.resolve(parent));
+        Files.move(root.resolve("drive-2"), moved.resolve("drive-1"));
+
+        node = RunningNode.start(moved, 2, "--MEMBERSHIP_ADDRS=127.0.0.1:1");
+
+        assertThat(announced())
+                .extracting(view -> view.details().replaced().map(Object::toString))
+                .containsExactly(Optional.empty(), Optional.of(lost));
     }
 
     private List<DriveView> announced() {

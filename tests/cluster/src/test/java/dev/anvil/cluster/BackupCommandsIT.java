@@ -91,7 +91,11 @@ class BackupCommandsIT {
             killed.await("its server runs", () -> Files.exists(fresh.resolve("postgres/restoring/port")));
             killed.kill();
         }
-        afterRotation.run(restore(name, fresh)).succeeded();
+        assertThat(afterRotation
+                        .run(restore(name + ".anvil-backup", fresh))
+                        .succeeded()
+                        .output())
+                .contains(" up --data " + fresh);
 
         try (Instance up = Instance.up(fresh, Map.of());
                 S3Client s3 = up.client()) {
@@ -100,6 +104,7 @@ class BackupCommandsIT {
             }
             assertReadable(s3, "kept");
             assertThat(up.anvil("admin", "sweep", "status").output()).contains("halted since");
+            assertThat(up.anvil("status").output()).contains("Deletion of shards is halted");
             up.anvil("admin", "verify").succeeded();
         }
         Tool stopped = new Tool(folder, Map.of());
