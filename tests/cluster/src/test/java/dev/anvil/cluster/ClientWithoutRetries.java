@@ -1,6 +1,6 @@
 package dev.anvil.cluster;
 
-import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.Suite;
 import java.time.Duration;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
@@ -11,7 +11,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 final class ClientWithoutRetries {
     private ClientWithoutRetries() {}
 
-    static S3Client of(Instance suite) {
+    static S3Client of(Suite suite) {
         return S3Client.builder()
                 .endpointOverride(suite.s3Endpoint())
                 .region(Region.of(suite.region()))

@@ -118,7 +118,7 @@ final class ClusterNode implements Suite {
         var _ = server().administration().pauseRebalancing(paused);
     }
 
-    private GatewayConnection server() {
+    private synchronized GatewayConnection server() {
         GatewayConnection known = server;
         if (known == null) {
             URI api = apiEndpoint();
@@ -183,7 +183,7 @@ final class ClusterNode implements Suite {
         }
     }
 
-    private void closeServer() {
+    private synchronized void closeServer() {
         if (server != null) {
             server.close();
             server = null;

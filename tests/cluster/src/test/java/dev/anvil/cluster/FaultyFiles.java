@@ -31,17 +31,22 @@ final class FaultyFiles {
     }
 
     static FaultyFiles compiled(Path folder) {
+        FaultyFiles files = new FaultyFiles(compile(folder, "faulty_files"), folder.resolve("faults"));
+        files.heal();
+        return files;
+    }
+
+    /** Compiles the resource {@code NAME.c}, and returns the library. */
+    static Path compile(Path folder, String name) {
         assumeTrue(Tool.isInstalled("gcc"), "gcc is not installed (Debian: apt install gcc)");
-        try (InputStream source =
-                Objects.requireNonNull(FaultyFiles.class.getResourceAsStream("/faulty_files.c"), "faulty_files.c")) {
-            Files.copy(source, folder.resolve("faulty_files.c"), StandardCopyOption.REPLACE_EXISTING);
-            Path library = folder.resolve("libfaulty_files.so");
+        String file = name + ".c";
+        try (InputStream source = Objects.requireNonNull(FaultyFiles.class.getResourceAsStream("/" + file), file)) {
+            Files.copy(source, folder.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+            Path library = folder.resolve("lib" + name + ".so");
             new Tool(folder, Map.of())
-                    .run("gcc", "-shared", "-fPIC", "-O1", "-o", library.toString(), "faulty_files.c", "-ldl")
+                    .run("gcc", "-shared", "-fPIC", "-O1", "-o", library.toString(), file, "-ldl")
                     .succeeded();
-            FaultyFiles files = new FaultyFiles(library, Files.writeString(folder.resolve("faults"), ""));
-            files.heal();
-            return files;
+            return library;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

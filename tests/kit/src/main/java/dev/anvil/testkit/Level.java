@@ -20,6 +20,7 @@ public enum Level {
             "-Danvil.simulations=10"),
     DRIVES("drives that are faulty or full", "-Danvil.faulty-drives=true"),
     LOST_DRIVES("starts without each pair of drives", "-Danvil.lost-pairs=15"),
+    DISKS("power failures, and as many dead disks as the store claims to survive", "-Danvil.disks.rounds=10"),
     TRANSFERS(
             "large objects, and uploads that are interrupted",
             "-Danvil.large-object-bytes=5368709120",

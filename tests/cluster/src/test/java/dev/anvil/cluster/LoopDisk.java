@@ -1,0 +1,97 @@
+package dev.anvil.cluster;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.anvil.testkit.Tool;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** An ext4 file system in a file, which can lose power, die and be replaced. Requires root and loop devices. */
+final class LoopDisk {
+    private static final Tool TOOL = new Tool(Path.of("/"), Map.of());
+
+    /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH, with which xfstests simulates a power failure. */
+    private static final String SHUT_DOWN = """
+            import fcntl, os, struct, sys
+            for folder in sys.argv[1:]:
+                assert os.path.ismount(folder), folder
+                fcntl.ioctl(os.open(folder, os.O_RDONLY), 0x8004587D, struct.pack("I", 2))""";
+
+    private final Path image;
+    private final Path folder;
+    private boolean mounted;
+    private boolean dead;
+
+    LoopDisk(Path image, Path folder) {
+        this.image = image;
+        this.folder = folder;
+        replace();
+    }
+
+    /** Discards all that was not synced. Every further access fails until the disk is mounted again. */
+    static void cutPower(List<LoopDisk> disks) {
+        List<String> command = new ArrayList<>(List.of("python3", "-c", SHUT_DOWN));
+        disks.stream().filter(disk -> disk.mounted && !disk.dead).forEach(disk -> command.add(disk.folder.toString()));
+        TOOL.run(command).succeeded();
+    }
+
+    static void destroy(List<LoopDisk> disks) {
+        cutPower(disks);
+        disks.forEach(disk -> disk.dead = true);
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    boolean isDead() {
+        return dead;
+    }
+
+    /** Makes this an empty disk. It must not be mounted. */
+    void replace() {
+        TOOL.run("rm", "-f", image.toString()).succeeded();
+        TOOL.run("mkfs.ext4", "-q", "-m0", "-Elazy_journal_init", image.toString(), "4G")
+                .succeeded();
+        dead = false;
+    }
+
+    /** A dead disk leaves its mount point empty. The journal is written only for syncs, not every five seconds. */
+    void mount() {
+        TOOL.run("mkdir", "-p", folder.toString()).succeeded();
+        if (!dead && !mounted) {
+            leaveEarlierMounts();
+            TOOL.run("mount", "-o", "loop,commit=600,noinit_itable", image.toString(), folder.toString())
+                    .succeeded();
+            mounted = true;
+        }
+    }
+
+    /** A container that was started meanwhile keeps a copy of the last mount, which a new one would share. */
+    private void leaveEarlierMounts() {
+        if (!TOOL.run("losetup", "--associated", image.toString())
+                .succeeded()
+                .output()
+                .isBlank()) {
+            TOOL.run("cp", "--sparse=always", image.toString(), image + ".copy").succeeded();
+            TOOL.run("mv", image + ".copy", image.toString()).succeeded();
+        }
+    }
+
+    /** Killed processes keep their files open for a moment. */
+    void unmount() {
+        if (mounted) {
+            await("the disk at " + folder + " is unmounted")
+                    .untilAsserted(() -> TOOL.run("umount", "--no-canonicalize", folder.toString())
+                            .succeeded());
+            mounted = false;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return image.getFileName().toString();
+    }
+}
