@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 /** Which failures the store survives: combines the count of the stored blobs with the copies of the catalogue. */
 @NullMarked
 package dev.anvil.gateway.redundancy;

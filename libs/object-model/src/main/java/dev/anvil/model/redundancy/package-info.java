@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 /** The answer to the question which failures the store survives, as services and clients share it. */
 @NullMarked
 package dev.anvil.model.redundancy;
