@@ -105,7 +105,15 @@ final class DriveOpener implements AutoCloseable {
         Set<DriveId> ids = new HashSet<>();
         Map<Path, DriveId> replaced = replacedBy(claims);
         for (Claim claim : claims) {
-            drives.add(open(claim, node, ids, Optional.ofNullable(replaced.get(claim.folder()))));
+            Optional<DriveId> missing = Optional.ofNullable(replaced.get(claim.folder()));
+            drives.add(
+                    missing.isPresent() && lacksItsDisk(claim.folder(), claims)
+                            ? refused(
+                                    claim.folder(),
+                                    missing,
+                                    new DriveRefused("no disk is mounted at " + claim.folder()
+                                            + ", unlike at the other drives: mount a new disk for the missing drive"))
+                            : open(claim, node, ids, missing));
         }
         requireOpenDrive(drives);
         LocalDrives all = new LocalDrives(
@@ -113,6 +121,16 @@ final class DriveOpener implements AutoCloseable {
         saveKnownDrives(all);
         warnIfFilesMayRunOut(all);
         return all;
+    }
+
+    /** After a move to other paths, only the other drives show that this folder is meant to be a mount point. */
+    private boolean lacksItsDisk(Path folder, List<Claim> claims) {
+        return knownDrives.in(folder).isEmpty()
+                && !SharedFileSystemDetector.isMountPoint(folder)
+                && claims.stream()
+                        .filter(claim -> claim.superblock().isPresent())
+                        .map(Claim::folder)
+                        .allMatch(SharedFileSystemDetector::isMountPoint);
     }
 
     private Map<Path, DriveId> replacedBy(List<Claim> claims) {

@@ -18,12 +18,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * The drives that a node opens and reports at its start, if some are in use, belong to another catalogue, or are
@@ -138,6 +140,32 @@ class DrivesAtStartIT {
         assertThat(announced())
                 .extracting(view -> view.details().replaced().map(Object::toString))
                 .containsExactly(Optional.empty(), Optional.of(lost));
+    }
+
+    @Test
+    void emptyMountPointAtAnotherPathDoesNotBecomeADrive() throws IOException {
+        String lost = node.drives().getLast().getDriveId();
+        node.close();
+        Path disk = Files.createTempDirectory(Path.of("/dev/shm"), "anvil-test");
+        try {
+            try (Stream<Path> files = Files.list(root.resolve("drive-1"))) {
+                for (Path file : files.filter(
+                                path -> path.getFileName().toString().matches("superblock-.*|drives-.*"))
+                        .toList()) {
+                    Files.copy(file, disk.resolve(file.getFileName()));
+                }
+            }
+            Path moved = Files.createDirectory(root.resolve("elsewhere"));
+            Files.createSymbolicLink(moved.resolve("drive-1"), disk);
+
+            node = RunningNode.start(moved, 2, "--MEMBERSHIP_ADDRS=127.0.0.1:1");
+
+            assertThat(announced().getLast().id()).hasToString(lost);
+            assertThat(announced().getLast().details().problem()).contains("no disk is mounted");
+        } finally {
+            node.close();
+            FileSystemUtils.deleteRecursively(disk);
+        }
     }
 
     private List<DriveView> announced() {
