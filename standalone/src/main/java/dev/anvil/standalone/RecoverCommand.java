@@ -2,10 +2,10 @@ package dev.anvil.standalone;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.DataFolderOwner;
-import dev.anvil.cli.instance.DurableFile;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.model.DurableFile;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;

@@ -1,5 +1,6 @@
 package dev.anvil.cli.instance;
 
+import dev.anvil.model.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

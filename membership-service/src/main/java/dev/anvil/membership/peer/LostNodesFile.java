@@ -2,10 +2,10 @@ package dev.anvil.membership.peer;
 
 import dev.anvil.membership.v1.ClusterStatement;
 import dev.anvil.membership.view.NodeEntry;
+import dev.anvil.model.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,17 +36,15 @@ final class LostNodesFile {
     }
 
     void write(List<NodeEntry> lost) {
-        Path temporaryFile = file.resolveSibling("lost.new");
         try {
-            Files.write(
-                    temporaryFile,
+            DurableFile.write(
+                    file,
                     ClusterStatement.newBuilder()
                             .addAllLost(lost.stream()
                                     .map(ClusterProtoConverter::node)
                                     .toList())
                             .build()
                             .toByteArray());
-            Files.move(temporaryFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             LOG.warn("Cannot write the lost nodes to {}; after a stop of all members they are unknown", file, e);
         }

@@ -2,11 +2,11 @@ package dev.anvil.membership.peer;
 
 import dev.anvil.membership.view.RequestedNodeStateChange;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.DurableFile;
 import dev.anvil.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -50,10 +50,9 @@ final class RequestedNodeStatesFile {
     }
 
     void write(List<RequestedNodeStateChange> intents) {
-        Path temporaryFile = file.resolveSibling("intents.new");
         try {
-            Files.writeString(
-                    temporaryFile,
+            DurableFile.write(
+                    file,
                     intents.stream()
                             .map(intent -> intent.node() + " " + intent.requestedState() + " "
                                     + intent.at().toEpochMilli()
@@ -62,7 +61,6 @@ final class RequestedNodeStatesFile {
                                             .collect(Collectors.joining())
                                     + "\n")
                             .collect(Collectors.joining()));
-            Files.move(temporaryFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             LOG.warn(
                     "Cannot write the requested node states to {}; after a stop of all members they must be set again",

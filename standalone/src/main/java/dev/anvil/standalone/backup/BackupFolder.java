@@ -1,7 +1,7 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.cli.instance.DurableFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.model.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,10 +1,10 @@
 package dev.anvil.standalone.backup;
 
 import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.DurableFile;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.database.Schema;
+import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.standalone.database.InstanceDatabases;
 import dev.anvil.standalone.database.PostgresServerUrl;

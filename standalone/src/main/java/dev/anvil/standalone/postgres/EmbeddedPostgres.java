@@ -1,6 +1,6 @@
 package dev.anvil.standalone.postgres;
 
-import dev.anvil.cli.instance.DurableFile;
+import dev.anvil.model.DurableFile;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.PostgresUrl;

@@ -1,6 +1,6 @@
 package dev.anvil.standalone.postgres;
 
-import dev.anvil.cli.instance.DurableFile;
+import dev.anvil.model.DurableFile;
 import java.io.IOException;
 
 /** The generated settings of the primary. Thread-safe. */

@@ -1,10 +1,10 @@
 package dev.anvil.standalone.standby;
 
 import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.DurableFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.PostgresProcesses;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.NodeId;
 import dev.anvil.standalone.output.StartupProgress;

@@ -1,8 +1,8 @@
 package dev.anvil.standalone.standby;
 
 import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.DurableFile;
 import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.model.DurableFile;
 import dev.anvil.model.crypto.AesGcm;
 import dev.anvil.model.crypto.Hashes;
 import dev.anvil.standalone.setting.Secrets;

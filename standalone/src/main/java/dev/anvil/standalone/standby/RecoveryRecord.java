@@ -1,6 +1,6 @@
 package dev.anvil.standalone.standby;
 
-import dev.anvil.cli.instance.DurableFile;
+import dev.anvil.model.DurableFile;
 import dev.anvil.standalone.postgres.PostgresBinaries;
 import java.io.IOException;
 import java.io.InputStream;

@@ -150,6 +150,9 @@ class DiskCampaignIT {
                 bringAbout(situation, load, choices);
                 destroyWhatIsAllowed(situation, load, choices);
                 requireEverything(load);
+                if (situation == Situation.DRAIN) {
+                    repeatDrainRequest();
+                }
 
                 load.awaitChanges(choices.nextInt(20, 100));
                 replaceDeadDrives(load);
@@ -202,6 +205,13 @@ class DiskCampaignIT {
                 Waiting.until("the drain has begun", LIMIT, () -> isRunning("drain") || node().shardsOn(second) == 0);
             }
         }
+    }
+
+    /** Members store a request a moment after their answer, so the fault may have taken it. The next one must not. */
+    private void repeatDrainRequest() {
+        var _ = node().administration().setNodeState(secondNodeId(), "draining", false, "");
+        Path requests = node().data().resolve("membership/intents");
+        await().untilAsserted(() -> assertThat(requests).content().contains("DRAIN"));
     }
 
     private void loseADrive(Random random) {
