@@ -1,17 +1,19 @@
 package dev.anvil.standalone.postgres;
 
+import dev.anvil.model.DurableFile;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.springframework.util.FileSystemUtils;
@@ -61,7 +63,8 @@ public final class PostgresBinaries {
                 throw unsupportedPlatform(platform);
             }
             unpackTar(new XZInputStream(new BufferedInputStream(archive, BUFFER_BYTES)), temporary);
-            Files.move(temporary, home, StandardCopyOption.ATOMIC_MOVE);
+            sync(temporary);
+            DurableFile.move(temporary, home);
         } catch (FileSystemException e) {
             // Another process may have been faster. Its copy is identical.
             if (!isComplete(home)) {
@@ -71,6 +74,18 @@ public final class PostgresBinaries {
             FileSystemUtils.deleteRecursively(temporary);
         }
         return home;
+    }
+
+    /** A power failure could otherwise leave empty programs in a folder that looks complete. */
+    private static void sync(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.walk(folder)) {
+            for (Path entry :
+                    entries.filter(path -> !Files.isSymbolicLink(path)).toList()) {
+                try (FileChannel channel = FileChannel.open(entry)) {
+                    channel.force(true);
+                }
+            }
+        }
     }
 
     private static boolean isComplete(Path home) {
