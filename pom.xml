@@ -43,6 +43,7 @@
     <module>libs/erasure-coding</module>
     <module>libs/checksums</module>
     <module>libs/placement</module>
+    <module>libs/failover</module>
     <module>libs/s3-protocol</module>
     <module>libs/signatures</module>
     <module>libs/s3-select</module>
@@ -109,6 +110,7 @@
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf-maven-plugin.version>3.10.1</protobuf-maven-plugin.version>
+    <ratis.version>3.2.2</ratis.version>
     <playwright.version>1.64.0</playwright.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <resilience4j.version>2.4.0</resilience4j.version>
@@ -186,6 +188,11 @@
       <dependency>
         <groupId>dev.anvil</groupId>
         <artifactId>placement</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.anvil</groupId>
+        <artifactId>failover</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

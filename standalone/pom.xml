@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.anvil</groupId>
+      <artifactId>failover</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
       <artifactId>gateway-service</artifactId>
     </dependency>
     <dependency>

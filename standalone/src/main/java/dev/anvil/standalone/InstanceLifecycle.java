@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.ServiceAddresses;
@@ -99,7 +100,7 @@ final class InstanceLifecycle {
                     + ", which options and variables override");
         }
         if (InstanceDatabases.wouldBeCreated(requestedSettings)) {
-            new DriveFolders(folder, requestedSettings.drives()).requireUnused();
+            requireUnusedDrives();
         }
         requestedSettings.remembered().write(folder);
         removeReadyFiles();
@@ -122,9 +123,12 @@ final class InstanceLifecycle {
             drives.requireMounted();
             drives.create();
         }
-        CompletableFuture<InstanceDatabases> databases = startDatabases(settings, secrets);
+        NodeNetwork network = NodeNetwork.of(settings, secrets);
+        CompletableFuture<InstanceDatabases> databases = startDatabases(settings, secrets, network);
+        network.listen(settings);
         ServiceLauncher services =
-                components.add("services", ServiceLauncher.start(settings, secrets, databases, progress));
+                components.add("services", ServiceLauncher.start(settings, secrets, network, databases, progress));
+components.add("handover of the catalogue", databases.join()::handOver);
         if (settings.roles().runs(ServiceRole.STORAGE)) {
             new DriveFolders(folder, settings.drives()).markAsUsed();
         }
@@ -137,6 +141,7 @@ final class InstanceLifecycle {
         }
         services.firstStartCompleted();
         ReadinessWaiter.await(settings, services, progress);
+        databases.join().awaitMembers(services.view());
         setReadyFiles(new ReadyInstanceEnvFiles(
                 settings,
                 secrets,
@@ -213,6 +218,10 @@ final class InstanceLifecycle {
         }
     }
 
+    private void requireUnusedDrives() {
+new DriveFolders(folder, requestedSettings.drives()).requireUnused();
+}
+
     private static HostPort withLocalHost(UpSettings settings, HostPort address) {
         return new HostPort(settings.localHost(address), address.port());
     }
@@ -226,12 +235,12 @@ final class InstanceLifecycle {
     }
 
     /** PostgreSQL starts at the same time as the services that do not need it. */
-    private CompletableFuture<InstanceDatabases> startDatabases(UpSettings settings, Secrets secrets) {
+    private CompletableFuture<InstanceDatabases> startDatabases(UpSettings settings, Secrets secrets, NodeNetwork network) {
         CompletableFuture<InstanceDatabases> started = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("databases").start(() -> {
             try {
                 started.complete(components.add(
-                        "PostgreSQL", InstanceDatabases.start(settings, secrets, progress, this::updateReadyFiles)));
+                        "PostgreSQL", InstanceDatabases.start(settings, secrets, network, progress, this::requireUnusedDrives, this::updateReadyFiles)));
             } catch (Throwable e) {
                 // The metadata service waits for the result, whatever it is.
                 started.completeExceptionally(e);

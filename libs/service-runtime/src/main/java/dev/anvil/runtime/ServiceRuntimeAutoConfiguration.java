@@ -181,7 +181,12 @@ public class ServiceRuntimeAutoConfiguration {
 
     @Bean
     ServerBuilderCustomizer<NettyServerBuilder> grpcServerLimits() {
-        return builder -> builder.flowControlWindow(SERVER_FLOW_WINDOW_BYTES)
+        return ServiceRuntimeAutoConfiguration::applyLimits;
+    }
+
+    /** Applies the limits that the servers of all services have. */
+    public static void applyLimits(NettyServerBuilder builder) {
+        builder.flowControlWindow(SERVER_FLOW_WINDOW_BYTES)
                 .maxInboundMessageSize(ServiceChannelFactory.MAX_MESSAGE_BYTES)
                 .permitKeepAliveWithoutCalls(true)
                 .permitKeepAliveTime(10, TimeUnit.SECONDS);

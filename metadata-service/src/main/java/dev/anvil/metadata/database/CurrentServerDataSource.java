@@ -15,16 +15,19 @@ import org.springframework.jdbc.datasource.SimpleDriverDataSource;
  * URL they would slow down Flyway, which searches it for passwords to mask.
  */
 final class CurrentServerDataSource extends AbstractDataSource {
+    private final PrimaryWait primary;
     private final Supplier<PostgresUrl> address;
     private final Properties properties;
 
-    CurrentServerDataSource(Supplier<PostgresUrl> address, Properties properties) {
+    CurrentServerDataSource(PrimaryWait primary, Supplier<PostgresUrl> address, Properties properties) {
+this.primary = primary;
         this.address = address;
         this.properties = properties;
     }
 
     @Override
     public Connection getConnection() throws SQLException {
+        int _ = primary.awaitPrimary();
         PostgresUrl url = address.get();
         SimpleDriverDataSource server =
                 new SimpleDriverDataSource(new Driver(), url.jdbcUrl(), url.user(), url.password());

@@ -31,6 +31,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
     private final HikariDataSource pool;
     private final WriteGuardedDataSource connections;
     private final StandbyBarrier barrier;
+private final PrimaryWait primary;
     private final UnpooledConnectionFactory healthCheckConnections;
     private final StartupDatabaseRetry wait;
     private final BooleanSupplier starting;
@@ -40,6 +41,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
 
     private volatile boolean reachable = true;
     private volatile String lastFailure = "";
+    private volatile int primaryNumber;
     private volatile boolean full;
     private volatile boolean usedSinceCheck = true;
 
@@ -52,6 +54,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
             HikariDataSource pool,
             WriteGuardedDataSource connections,
             StandbyBarrier barrier,
+PrimaryWait primary,
             UnpooledConnectionFactory healthCheckConnections,
             StartupDatabaseRetry wait,
             BooleanSupplier starting) {
@@ -59,6 +62,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
         this.pool = pool;
         this.connections = connections;
         this.barrier = barrier;
+this.primary = primary;
         this.healthCheckConnections = healthCheckConnections;
         this.wait = wait;
         this.starting = starting;
@@ -71,6 +75,10 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
         if (starting.getAsBoolean()) {
             return wait.retryUntilReachable(this::borrow);
         }
+        int number = primary.awaitPrimary();
+        if (number != primaryNumber) {
+changePrimary(number);
+}
         if (!reachable) {
             throw new SQLTransientConnectionException("the " + pool.getPoolName() + " database is not reachable");
         }
@@ -78,6 +86,15 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
             usedSinceCheck = true;
         }
         return borrow();
+    }
+
+    /** The connections of the pool led to the previous primary, and each would fail one request. */
+    private synchronized void changePrimary(int number) {
+        if (number != primaryNumber) {
+            pool.getHikariPoolMXBean().softEvictConnections();
+            setReachable(true);
+            primaryNumber = number;
+        }
     }
 
     private Connection borrow() throws SQLException {

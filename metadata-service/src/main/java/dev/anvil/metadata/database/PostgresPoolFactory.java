@@ -48,15 +48,17 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
 
     private final DatabaseSettings settings;
     private final MovedDatabaseUrls moved;
+private final PrimaryWait primary;
     private final @Nullable MeterRegistry meters;
     private final InstantSource clock;
     private volatile boolean starting = true;
 
     PostgresPoolFactory(
-            DatabaseSettings settings, MovedDatabaseUrls moved, @Nullable MeterRegistry meters, InstantSource clock) {
+            DatabaseSettings settings, MovedDatabaseUrls moved, PrimaryWait primary, @Nullable MeterRegistry meters, InstantSource clock) {
         settings.validate();
         this.settings = settings;
         this.moved = moved;
+this.primary = primary;
         this.meters = meters;
         this.clock = clock;
     }
@@ -102,20 +104,20 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
         StandbyBarrier barrier = new StandbyBarrier();
         config.setExceptionOverride(barrier.lostSessionListener());
         WriteGuardedDataSource connections =
-                new WriteGuardedDataSource(barrier.guard(new CurrentServerDataSource(address, pooled)), check);
+                new WriteGuardedDataSource(barrier.guard(new CurrentServerDataSource(primary, address, pooled)), check);
         config.setDataSource(connections);
         if (meters != null) {
             config.setMetricRegistry(meters);
         }
-        DataSource healthChecks = barrier.guard(new CurrentServerDataSource(
+        DataSource healthChecks = barrier.guard(new CurrentServerDataSource(primary, 
                 () -> forHealthChecks(address.get()), properties(settings.healthCheckTimeout())));
         return new FailFastDataSource(
-                new HikariDataSource(config), connections, barrier, healthChecks::getConnection, wait, () -> starting);
+                new HikariDataSource(config), connections, barrier, primary, healthChecks::getConnection, wait, () -> starting);
     }
 
     /** Uses its own connection, because migrations may take longer than the statement timeout. */
     private void migrate(Schema schema, Supplier<PostgresUrl> address, StartupDatabaseRetry wait) {
-        DataSource dataSource = new CurrentServerDataSource(address, properties(settings.connectionTimeout()));
+        DataSource dataSource = new CurrentServerDataSource(primary, address, properties(settings.connectionTimeout()));
         wait.retryUntilReachable(() -> {
             requireNoUnfinishedRestore(schema, dataSource);
             schema.migrate(dataSource);
@@ -137,7 +139,7 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
 
     UnpooledConnectionFactory directConnections(Schema schema, String variable, String url) {
         DataSource dataSource =
-                new CurrentServerDataSource(address(schema, variable, url), properties(settings.connectionTimeout()));
+                new CurrentServerDataSource(primary, address(schema, variable, url), properties(settings.connectionTimeout()));
         return dataSource::getConnection;
     }
 

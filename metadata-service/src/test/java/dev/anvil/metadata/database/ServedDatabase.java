@@ -18,7 +18,7 @@ public final class ServedDatabase implements AutoCloseable {
 
     public ServedDatabase(Schema schema, int connections, String url) {
         DatabaseSettings settings = new DatabaseSettings(url, "", "", connections, TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT);
-        pool = new PostgresPoolFactory(settings, MovedDatabaseUrls.NONE, null, InstantSource.system())
+        pool = new PostgresPoolFactory(settings, MovedDatabaseUrls.NONE, PrimaryWait.NONE, null, InstantSource.system())
                 .open(schema, "GLOBAL_DATABASE_URL", url);
     }
 

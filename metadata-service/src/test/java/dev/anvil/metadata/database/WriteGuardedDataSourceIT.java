@@ -19,7 +19,7 @@ class WriteGuardedDataSourceIT {
         String url = TestPostgres.empty().url();
         DatabaseSettings settings = new DatabaseSettings(url, "", "", 4, TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT);
         try (FailFastDataSource pool = new PostgresPoolFactory(
-                        settings, MovedDatabaseUrls.NONE, null, InstantSource.system())
+                        settings, MovedDatabaseUrls.NONE, PrimaryWait.NONE, null, InstantSource.system())
                 .open(Schema.REGIONAL, "REGIONAL_DATABASE_URL", url, _ -> permitted.get())) {
             JdbcClient jdbc = JdbcClient.create(pool);
             assertThat(jdbc.sql("select count(*) from bucket")

@@ -1,5 +1,18 @@
 package dev.anvil.standalone.database;
 
+import dev.anvil.standalone.member.rpc.FailoverGrpcService;
+import java.util.function.Supplier;
+import dev.anvil.metadata.database.PrimaryWait;
+import dev.anvil.standalone.member.SinglePrimary;
+import dev.anvil.standalone.member.CatalogueNode;
+import dev.anvil.standalone.member.MemberOptions;
+import dev.anvil.standalone.standby.LocalServer;
+import dev.anvil.standalone.member.MemberFolder;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.standalone.node.NodeNetwork;
+import java.util.Objects;
+import dev.anvil.standalone.member.CatalogueNodeStart;
+import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
@@ -31,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * The databases of an instance: those in the variables, else those in {@code databases.env}, else the included
  * PostgreSQL. While the last one runs, this class completes or undoes a {@link DatabaseMove}.
  */
-public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable {
+public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceDatabases.class);
 
     /** In {@code settings.env}, so that the loss of {@code databases.env} is noticed. */
@@ -55,6 +68,9 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
     /** Null if the included server does not run. */
     private volatile @Nullable ReplicatedPostgres included;
 
+    /** Present if the included PostgreSQL is shared with other nodes. */
+    private volatile Optional<CatalogueNode> node = Optional.empty();
+
     /** Null if the instance has no databases on another server. */
     private volatile @Nullable DatabaseUrls external;
 
@@ -71,9 +87,12 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
         this.afterMove = afterMove;
     }
 
-    /** @param afterMove called when the URLs have changed */
+    /**
+ * @param requireUnusedDrives fails if no new catalogue may be created
+ * @param afterMove called when the URLs have changed
+ */
     public static InstanceDatabases start(
-            UpSettings settings, Secrets secrets, StartupProgress progress, Runnable afterMove)
+            UpSettings settings, Secrets secrets, NodeNetwork network, StartupProgress progress, Runnable requireUnusedDrives, Runnable afterMove)
             throws IOException, InterruptedException {
         DataFolder folder = settings.folder();
         InstanceDatabases databases = new InstanceDatabases(StandbyOptions.of(settings, secrets), afterMove);
@@ -92,11 +111,89 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
                 EmbeddedPostgres.stopIfOrphaned(folder.postgres(), System.getenv());
                 databases.move.markEnded();
             }
+        } else if (settings.network().isPresent()) {
+            databases.startShared(settings, network, progress, requireUnusedDrives);
         } else {
+            if (hasOtherMembers(settings)) {
+                throw new ClientFailure("this node shares the catalogue with other nodes, so it needs --network");
+            }
             requireNoOtherDatabases(folder, settings.remembered());
             databases.startIncluded(progress);
         }
         return databases;
+    }
+
+    private void startShared(UpSettings settings, NodeNetwork network, StartupProgress progress, Runnable requireUnusedDrives)
+            throws IOException, InterruptedException {
+        if (new MemberFolder(folder).read().filter(saved -> !saved.isSingle()).isPresent()) {
+            // The process may have ended after the third node joined, and before the drives were told.
+            ReplicatedPostgres.withdraw(standbys);
+        }
+        MemberOptions options = new MemberOptions(
+                folder,
+                settings.nodeAddress().orElseThrow().toString(),
+                standbys.nodeName(),
+                settings.roles().catalogue().stream().map(HostPort::toString).toList(),
+                standbys.environment(),
+                network.channels());
+        FailoverGrpcService service = new FailoverGrpcService();
+        network.server().add(service);
+        node = Optional.of(new CatalogueNodeStart(options, service).start(standbys.secrets().postgresPassword(), () -> {
+            requireNoOtherDatabases(folder, settings.remembered());
+            if (!options.seeds().isEmpty() && !EmbeddedPostgres.hasDatabases(folder.postgres())) {
+                requireUnusedDrives.run();
+            }
+            startIncluded(progress);
+            return new IncludedPrimary(Objects.requireNonNull(included));
+        }));
+    }
+
+    private final class IncludedPrimary implements SinglePrimary {
+        private final ReplicatedPostgres server;
+
+        IncludedPrimary(ReplicatedPostgres server) {
+            this.server = server;
+        }
+
+        @Override
+        public LocalServer address() {
+            return server.primary();
+        }
+
+        @Override
+        public void retire() throws IOException, InterruptedException {
+            server.close();
+            included = null;
+            ReplicatedPostgres.withdraw(standbys);
+        }
+    }
+
+    /** Returns whether other nodes have the catalogue that this one uses, or may have it. */
+    public static boolean hasOtherMembers(UpSettings settings) throws IOException {
+        return new MemberFolder(settings.folder())
+                .read()
+                .map(saved -> !saved.isSingle())
+                .orElse(!settings.roles().catalogue().isEmpty());
+    }
+
+    /** See {@link CatalogueNode#completeStart}. */
+    public void awaitMembers(Supplier<ClusterView> view) throws InterruptedException {
+        if (node.isPresent()) {
+            node.get().watch(view);
+node.get().completeStart();
+        }
+    }
+
+    /** See {@link CatalogueNode#handOver}. */
+    public void handOver() throws InterruptedException {
+        if (node.isPresent()) {
+            node.get().handOver();
+        }
+    }
+
+    @Override
+    public int awaitPrimary() throws SQLException {
+        return node.isPresent() && external == null ? node.get().awaitPrimary() : 0;
     }
 
     /** Called when the services run. Returns whether the drives have copies of the catalogue. */
@@ -118,6 +215,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
                 && (variables.isEmpty() || wereIncluded(variables.get(), settings.folder()))
                 && !settings.remembered().values().containsKey(EXTERNAL)
                 && !settings.remembered().values().containsKey(JOINED)
+ && !hasOtherMembers(settings)
                 && !EmbeddedPostgres.hasDatabases(postgres);
     }
 
@@ -219,7 +317,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
     /** Returns the current URLs, or {@link DatabaseUrls#NONE}. */
     public DatabaseUrls urls() {
         ReplicatedPostgres server = included;
-        return external().orElse(server == null ? DatabaseUrls.NONE : server.urls());
+        return external().or(() -> node.map(CatalogueNode::urls)).orElse(server == null ? DatabaseUrls.NONE : server.urls());
     }
 
     /** Returns the URLs unless they are those of the included server, which other machines cannot reach. */
@@ -235,6 +333,9 @@ public final class InstanceDatabases implements MovedDatabaseUrls, AutoCloseable
     @Override
     public void close() throws IOException, InterruptedException {
         moveCheck.stop();
+if (node.isPresent()) {
+node.get().close();
+}
         ReplicatedPostgres server = included;
         if (server != null) {
             server.close();

@@ -106,7 +106,8 @@ public final class ClusterJoinProcedure {
                 PersistedStartOptions.NETWORK, settings.network().orElseThrow().host());
         Files.createDirectories(settings.folder().root());
         Optional<DatabaseUrls> databases = DatabaseUrls.of(cluster);
-        Optional<String> obstacle = obstacleToMetadataRole(databases);
+        boolean sharesIncluded = cluster.containsKey(PersistedStartOptions.CATALOGUE) && settings.roles().runs(ServiceRole.METADATA);
+        Optional<String> obstacle = sharesIncluded ? Optional.empty() : obstacleToMetadataRole(databases);
         // The options of this command.
         others.putAll(settings.remembered().values());
         others.put(
@@ -116,7 +117,7 @@ public final class ClusterJoinProcedure {
                         .sorted()
                         .map(ServiceRole::toString)
                         .collect(Collectors.joining(",")));
-        if (obstacle.isEmpty()) {
+        if (obstacle.isEmpty() && !sharesIncluded) {
             new EnvFile(databases.orElseThrow().variables())
                     .write(settings.folder().databases());
         }
@@ -125,7 +126,7 @@ public final class ClusterJoinProcedure {
         return obstacle.map(reason -> "This node uses the database through "
                         + cluster.get(NewNodeEnvironmentVariables.METADATA_ADDRESSES)
                         + ", and refuses requests while that node is stopped. The reason: " + reason + ".")
-                .orElse("This node connects to PostgreSQL itself.");
+                .orElse(sharesIncluded ? "This node uses the included PostgreSQL of the cluster." : "This node connects to PostgreSQL itself.");
     }
 
     private Optional<String> obstacleToMetadataRole(Optional<DatabaseUrls> databases) {

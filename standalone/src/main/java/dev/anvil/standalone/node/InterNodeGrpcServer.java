@@ -1,5 +1,18 @@
 package dev.anvil.standalone.node;
 
+import io.grpc.ServerCall;
+import dev.anvil.runtime.credential.CredentialServerInterceptor;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import dev.anvil.runtime.credential.ClientFacingGrpcServices;
+import dev.anvil.runtime.ServiceRuntimeAutoConfiguration;
+import io.grpc.ServerInterceptors;
+import io.grpc.BindableService;
+import io.grpc.ServerMethodDefinition;
+import com.google.protobuf.Empty;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.Status;
+import io.grpc.HandlerRegistry;
 import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.port.CredentialCheckingNegotiator;
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
@@ -32,9 +45,11 @@ public final class InterNodeGrpcServer implements AutoCloseable {
     /** Excludes the health service, which every server has. */
     private static final String OWN_SERVICES = "anvil.";
 
-    private final Map<String, ServerServiceDefinition> services = new ConcurrentHashMap<>();
+    private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
     private final ClusterSecretProof credential;
     private volatile @Nullable Server server;
+    private volatile @Nullable Server standIn;
+    private volatile boolean complete;
 
     public InterNodeGrpcServer(ClusterSecretProof credential) {
         this.credential = credential;
@@ -44,26 +59,60 @@ public final class InterNodeGrpcServer implements AutoCloseable {
     public void add(List<ServerServiceDefinition> started) {
         started.stream()
                 .filter(service -> service.getServiceDescriptor().getName().startsWith(OWN_SERVICES))
-                .forEach(service -> services.put(service.getServiceDescriptor().getName(), service));
+                .flatMap(service -> service.getMethods().stream())
+                .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
     }
 
-    /**
-     * Starts the server, unless this node has no services for others.
-     *
-     * @param tls requires a certificate of the cluster; empty if the gateway has verified it already
-     * @param limits the limits that the servers of all services have
-     */
-    public void start(HostPort address, Optional<ClusterTls> tls, Consumer<NettyServerBuilder> limits)
-            throws IOException {
-        if (services.isEmpty()) {
-            return;
-        }
+    /** Adds a service that belongs to no Spring context, and lets only callers with the cluster secret use it. */
+    public void add(BindableService service) {
+        add(List.of(ServerInterceptors.intercept(
+                service, new CredentialServerInterceptor(credential, ClientFacingGrpcServices.NONE))));
+    }
+
+    /** From now on an unknown method is not implemented. Before, its service may be about to start. */
+    public void markComplete() {
+        complete = true;
+    }
+
+    /** @param tls requires a certificate of the cluster; empty if the gateway has verified it already */
+    void start(HostPort address, Optional<ClusterTls> tls) throws IOException {
+        server = listen(address, tls);
+    }
+
+    /** The gateway starts after the databases, which may first have to elect a primary through its port. */
+    void standInForGateway(HostPort address, ClusterTls tls) throws IOException {
+        standIn = listen(address, Optional.of(tls));
+    }
+
+    /** Frees the port of the gateway. Calls in progress continue on their connections. */
+    public void releaseGatewayPort() {
+        Optional.ofNullable(standIn).ifPresent(Server::shutdown);
+    }
+
+    private Server listen(HostPort address, Optional<ClusterTls> tls) throws IOException {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                 new InetSocketAddress(address.host(), address.port()),
                 tls.map(this::credentials).orElseGet(InsecureServerCredentials::create));
-        limits.accept(builder);
-        services.values().forEach(builder::addService);
-        server = builder.build().start();
+        ServiceRuntimeAutoConfiguration.applyLimits(builder);
+        return builder.executor(Thread::startVirtualThread)
+                .fallbackHandlerRegistry(new HandlerRegistry() {
+                    @Override
+                    public @Nullable ServerMethodDefinition<?, ?> lookupMethod(String name, @Nullable String authority) {
+                        return complete || methods.containsKey(name) ? methods.get(name) : starting(name);
+                    }
+                })
+                .build()
+                .start();
+    }
+
+    private static ServerMethodDefinition<Empty, Empty> starting(String method) {
+        MethodDescriptor.Marshaller<Empty> unused = ProtoUtils.marshaller(Empty.getDefaultInstance());
+        return ServerMethodDefinition.create(
+                MethodDescriptor.newBuilder(unused, unused).setType(MethodDescriptor.MethodType.UNKNOWN).setFullMethodName(method).build(),
+                (call, _) -> {
+                    call.close(Status.UNAVAILABLE.withDescription("the node is starting"), new Metadata());
+                    return new ServerCall.Listener<>() {};
+                });
     }
 
     private ServerCredentials credentials(ClusterTls tls) {
@@ -89,5 +138,6 @@ public final class InterNodeGrpcServer implements AutoCloseable {
         if (started != null && !started.shutdown().awaitTermination(SHUTDOWN_SECONDS, TimeUnit.SECONDS)) {
             boolean _ = started.shutdownNow().awaitTermination(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
         }
+        Optional.ofNullable(standIn).ifPresent(Server::shutdownNow);
     }
 }

@@ -74,6 +74,8 @@ public final class InstanceLogFile {
         // The INFO messages of these libraries are only useful to developers.
         context.getLogger("org.springframework").setLevel(Level.WARN);
         context.getLogger("org.apache").setLevel(Level.WARN);
+        // Ratis warns of each message that a stopped member does not answer.
+        context.getLogger("org.apache.ratis").setLevel(Level.ERROR);
         context.getLogger("com.zaxxer.hikari").setLevel(Level.WARN);
         // As in metadata.yml: the health check reports a database that is not reachable, in one line.
         context.getLogger("com.zaxxer.hikari.pool.ProxyConnection").setLevel(Level.ERROR);

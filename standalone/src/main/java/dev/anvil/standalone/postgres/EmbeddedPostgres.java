@@ -145,7 +145,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return urls;
     }
 
-    private static DatabaseUrls urls(int port, String password) {
+    public static DatabaseUrls urls(int port, String password) {
         String server = "postgres://" + USER + ":" + password + "@" + LOCALHOST + ":" + port + "/";
         return new DatabaseUrls(server + GLOBAL, server + REGIONAL);
     }
@@ -198,7 +198,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         tools.finishData();
     }
 
-    private static void requireVersion(PostgresFolder folder) throws IOException {
+    static void requireVersion(PostgresFolder folder) throws IOException {
         String version = Files.readString(folder.versionFile()).strip();
         if (!version.equals(PostgresBinaries.MAJOR)) {
             throw new InvalidSettingException(
@@ -212,7 +212,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     /** Keeps the port of the last start, unless it was taken in the meantime. */
-    private static int choosePort(PostgresFolder folder) throws IOException {
+    public static int choosePort(PostgresFolder folder) throws IOException {
         int last = Files.exists(folder.port())
                 ? Integer.parseInt(Files.readString(folder.port()).strip())
                 : 0;

@@ -53,12 +53,12 @@ final class PrimarySettingsFile {
             anvil.location = '%s'
             # Metadata services refuse additions while this is on.
             anvil.disk_full = %s
-            """.formatted(
+            %s""".formatted(
                         EmbeddedPostgres.COMMON_SETTINGS,
                         port,
                         standbys.synchronousNames(),
                         Math.clamp(quarterOfFreeMegabytes, MIN_KEPT_LOG_MEGABYTES, MAX_KEPT_LOG_MEGABYTES),
                         standbys.location().replace("\\", "\\\\").replace("'", "''"),
-                        full || standbys.full() ? "on" + SMALL_LOG : "off"));
+                        full || standbys.full() ? "on" + SMALL_LOG : "off", standbys.asStandby()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.service;
 
+import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.console.ConsoleApplication;
 import dev.anvil.console.session.OneTimeSignInLink;
 import dev.anvil.runtime.setting.HostPort;
@@ -71,7 +72,7 @@ final class AotContextGenerator extends ContextAotProcessor {
         Secrets secrets = new Secrets("unused", "unused", "unused-cluster-secret", "unused", "");
         ServiceEnvironmentVariables variables = new ServiceEnvironmentVariables(settings, secrets);
         ServiceLauncher services =
-                new ServiceLauncher(variables, settings, new CompletableFuture<>(), new StartupProgress(System.out));
+                new ServiceLauncher(variables, settings, NodeNetwork.of(settings, secrets), new CompletableFuture<>(), new StartupProgress(System.out));
         DatabaseUrls databases = new DatabaseUrls("postgres://unused", "postgres://unused");
         List<HostPort> unused = List.of(new HostPort(ServiceEnvironmentVariables.LOOPBACK, 1));
         RequiredServiceAddresses addresses = new RequiredServiceAddresses(unused, unused, "");

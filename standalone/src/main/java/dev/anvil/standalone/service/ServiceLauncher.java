@@ -1,5 +1,7 @@
 package dev.anvil.standalone.service;
 
+import dev.anvil.standalone.node.NodeNetwork;
+import dev.anvil.metadata.database.PrimaryWait;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.gateway.GatewayApplication;
 import dev.anvil.gateway.grpc.NodeInviter;
@@ -91,7 +93,7 @@ public final class ServiceLauncher implements AutoCloseable {
     /** The services for clients stop first, those for other services last. */
     private static final List<String> STOP_ORDER = List.of(GATEWAY, GC_WORKER, STORAGE, METADATA, MEMBERSHIP);
 
-    private final InProcessServerRegistry local = new InProcessServerRegistry();
+    private final InProcessServerRegistry local;
     private final MemoryBudget memory = MemoryBudget.ofThisProcess();
     private final ClassMetadataCache classes = new ClassMetadataCache();
     private final ConcurrentMap<String, RunningService> running = new ConcurrentHashMap<>();
@@ -112,6 +114,7 @@ public final class ServiceLauncher implements AutoCloseable {
     ServiceLauncher(
             ServiceEnvironmentVariables variables,
             UpSettings settings,
+            NodeNetwork network,
             CompletableFuture<InstanceDatabases> databases,
             StartupProgress progress) {
         this.databases = databases;
@@ -119,24 +122,23 @@ public final class ServiceLauncher implements AutoCloseable {
         this.settings = settings;
         this.progress = progress;
         this.invitations = new Invitations(settings.folder());
-        ClusterSecret secret = ClusterSecret.of(variables.secrets().cluster());
-        this.tls = ClusterTls.of(System.getenv())
-                .or(() -> settings.network().map(_ -> ClusterCertificates.issue(secret, Instant.now())));
-        ClusterSecretProof credential = new ClusterSecretProof(secret, InstantSource.system());
-        this.channels = new ServiceChannelFactory(credential, local, tls);
-        this.nodeServer = new InterNodeGrpcServer(credential);
+this.local = network.local();
+this.tls = network.tls();
+this.channels = network.channels();
+this.nodeServer = network.server();
     }
 
     public static ServiceLauncher start(
             UpSettings settings,
             Secrets secrets,
+            NodeNetwork network,
             CompletableFuture<InstanceDatabases> databases,
             StartupProgress progress) {
         ServiceLauncher services =
-                new ServiceLauncher(new ServiceEnvironmentVariables(settings, secrets), settings, databases, progress);
+                new ServiceLauncher(new ServiceEnvironmentVariables(settings, secrets), settings, network, databases, progress);
         try (ExecutorService executor = Executors.newFixedThreadPool(STOP_ORDER.size())) {
             services.startAll(executor);
-            services.startNodeServer();
+            services.nodeServer.markComplete();
             services.classes.clear();
             return services;
         } catch (CompletionException e) {
@@ -166,33 +168,6 @@ public final class ServiceLauncher implements AutoCloseable {
         metadata.ifPresent(service -> service.context()
                 .getBean(MembershipRegistration.class)
                 .register(addresses.membership(), addresses.host()));
-    }
-
-    /** In a network, other nodes call the services of this one through a single port. */
-    private void startNodeServer() {
-        if (settings.network().isEmpty()) {
-            return;
-        }
-        Optional<HostPort> separatePort = settings.separateNodePort();
-        try {
-            nodeServer.start(
-                    separatePort.orElse(new HostPort(ServiceEnvironmentVariables.LOOPBACK, 0)),
-                    separatePort.flatMap(_ -> tls),
-                    this::applyLimits);
-        } catch (IOException e) {
-            throw new CompletionException(e);
-        }
-    }
-
-    /** Applies the settings that Spring applies to the server of each service. */
-    private void applyLimits(NettyServerBuilder builder) {
-        ConfigurableApplicationContext service =
-                running.values().iterator().next().context();
-        service.<ServerBuilderCustomizer<NettyServerBuilder>>getBeanProvider(
-                        ResolvableType.forClassWithGenerics(ServerBuilderCustomizer.class, NettyServerBuilder.class))
-                .orderedStream()
-                .forEach(customizer -> customizer.customize(builder));
-        builder.executor(service.getBean(GrpcServerExecutorProvider.class).getExecutor());
     }
 
     private CompletableFuture<Optional<RunningService>> startIfEnabled(
@@ -245,6 +220,7 @@ public final class ServiceLauncher implements AutoCloseable {
         }
         if (name.equals(METADATA)) {
             RunningService.register(context, "movedDatabases", MovedDatabaseUrls.class, () -> databases.join()::of);
+RunningService.register(context, "primaryWait", PrimaryWait.class, () -> databases.join()::awaitPrimary);
         }
         settings.nodeAddress().ifPresent(address -> registerNetwork(name, context, address));
         if (roleOf(name) == settings.roles().managementService()) {
@@ -275,7 +251,7 @@ public final class ServiceLauncher implements AutoCloseable {
                         context,
                         "nodePort",
                         InterNodeRelayTarget.class,
-                        () -> new InterNodeRelayTarget(tls.orElseThrow(), nodeServer::localAddress));
+                        () -> new InterNodeRelayTarget(tls.orElseThrow(), nodeServer::localAddress, nodeServer::releaseGatewayPort));
             }
             RunningService.register(context, "joinService", BindableService.class, this::joinService);
             if (settings.invitesFromConsole()) {
@@ -408,6 +384,15 @@ public final class ServiceLauncher implements AutoCloseable {
     /** The cluster as the gateway sees it; empty if this node has none. */
     public Optional<ClusterView> gatewayView() {
         return ofGateway(MembershipLink.class).map(MembershipLink::current);
+    }
+
+    /** The cluster as any service of this node sees it. */
+    public Supplier<ClusterView> view() {
+        Optional<MembershipLink> link = Stream.of(GATEWAY, STORAGE, GC_WORKER)
+                .flatMap(name -> Stream.ofNullable(running.get(name)))
+                .flatMap(service -> service.context().getBeanProvider(MembershipLink.class).stream())
+                .findFirst();
+        return () -> link.map(MembershipLink::current).orElse(ClusterView.EMPTY);
     }
 
     private <T> Optional<T> ofGateway(Class<T> type) {

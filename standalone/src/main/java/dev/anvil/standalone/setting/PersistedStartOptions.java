@@ -27,6 +27,7 @@ public record PersistedStartOptions(Map<String, String> values) {
     static final String CONSOLE = "CONSOLE_BIND_ADDR";
     static final String REGION = "REGION";
     public static final String ROLES = "ANVIL_ROLES";
+    public static final String CATALOGUE = "ANVIL_CATALOGUE_ADDRS";
 
     /** Other names of the same settings. */
     private static final Map<String, String> SYNONYMS = Map.of(API, "GRPC_BIND_ADDR", CLUSTER, "QUIC_BIND_ADDR");

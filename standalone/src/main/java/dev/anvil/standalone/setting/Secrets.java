@@ -44,6 +44,14 @@ public record Secrets(
         return secrets;
     }
 
+    /** All servers of a cluster are copies of the first one, and have its password. */
+    public static void storePostgresPassword(DataFolder folder, String password) throws IOException {
+        Map<String, String> stored = new LinkedHashMap<>(
+                Files.exists(folder.secrets()) ? EnvFile.read(folder.secrets()).values() : Map.of());
+        stored.put(POSTGRES_PASSWORD, password);
+        new EnvFile(stored).write(folder.secrets());
+    }
+
     /** Returns a {@code secrets.env} with all of these secrets. */
     public EnvFile toFile() {
         return new EnvFile(new TreeMap<>(Map.of(

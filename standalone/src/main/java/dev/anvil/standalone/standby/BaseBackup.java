@@ -28,7 +28,7 @@ import org.postgresql.util.ServerErrorMessage;
  * tar archive. The included binaries have no {@code pg_basebackup}, and the JDBC driver does not support this command,
  * so the driver only signs in. The server verifies the checksum of each page that it reads.
  */
-final class BaseBackup extends InputStream {
+public final class BaseBackup extends InputStream {
     private static final ScopedValue<Socket> SOCKET = ScopedValue.newInstance();
     private static final int BUFFER_BYTES = 1 << 16;
 
@@ -54,7 +54,7 @@ final class BaseBackup extends InputStream {
     }
 
     /** Copies the running server into a new folder, with the log that makes the copy consistent. */
-    static void copy(LocalServer server, Path target) throws IOException, SQLException {
+    public static void copy(LocalServer server, Path target) throws IOException, SQLException {
         run(server, "CHECKPOINT 'fast', WAL true", archive -> PostgresBinaries.unpackTar(archive, target));
     }
 
@@ -65,10 +65,7 @@ final class BaseBackup extends InputStream {
     }
 
     private static void run(LocalServer server, String options, ArchiveReader reader) throws IOException, SQLException {
-        Properties properties = new Properties();
-        PGProperty.REPLICATION.set(properties, "true");
-        PGProperty.PREFER_QUERY_MODE.set(properties, "simple");
-        PGProperty.ASSUME_MIN_SERVER_VERSION.set(properties, PostgresBinaries.MAJOR);
+        Properties properties = LocalServer.forReplication();
         PGProperty.SOCKET_FACTORY.set(properties, GivenSocket.class.getName());
         // Unlike a plain socket, that of a channel ends a read when the thread is interrupted.
         try (Socket socket = SocketChannel.open().socket();

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.standby;
 
+import dev.anvil.standalone.postgres.PostgresBinaries;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.PortCheck;
@@ -14,15 +15,15 @@ import java.util.Properties;
 import org.postgresql.PGProperty;
 
 /** The address of a PostgreSQL server on this machine. */
-record LocalServer(int port, String password) {
+public record LocalServer(int port, String password) {
     private static final int TIMEOUT_SECONDS = 60;
 
-    static LocalServer onFreePort(String password) throws IOException {
+    public static LocalServer onFreePort(String password) throws IOException {
         return new LocalServer(
                 PortCheck.bind(new HostPort(EmbeddedPostgres.LOCALHOST, 0)).port(), password);
     }
 
-    Connection connect(String database) throws SQLException {
+    public Connection connect(String database) throws SQLException {
         Properties properties = new Properties();
         PGProperty.SOCKET_TIMEOUT.set(properties, TIMEOUT_SECONDS);
         return connect(database, properties);
@@ -35,6 +36,26 @@ record LocalServer(int port, String password) {
         PGProperty.APPLICATION_NAME.set(properties, "anvil-standbys");
         return DriverManager.getConnection(
                 "jdbc:postgresql://" + EmbeddedPostgres.LOCALHOST + ":" + port + "/" + database, properties);
+    }
+
+    /** Returns the properties of a connection that accepts the commands of the replication protocol. */
+    static Properties forReplication() {
+        Properties properties = new Properties();
+        PGProperty.REPLICATION.set(properties, "true");
+        PGProperty.PREFER_QUERY_MODE.set(properties, "simple");
+        PGProperty.ASSUME_MIN_SERVER_VERSION.set(properties, PostgresBinaries.MAJOR);
+        PGProperty.SOCKET_TIMEOUT.set(properties, TIMEOUT_SECONDS);
+        return properties;
+    }
+
+    /** Returns the timeline that a primary writes, or that of the last record that a standby has replayed. */
+    public int timeline() throws SQLException {
+        try (Connection connection = connect("postgres", forReplication());
+                Statement statement = connection.createStatement()) {
+            ResultSet system = statement.executeQuery("IDENTIFY_SYSTEM");
+            system.next();
+            return system.getInt("timeline");
+        }
     }
 
     /** Executes a statement in a new session, and returns its first value. */

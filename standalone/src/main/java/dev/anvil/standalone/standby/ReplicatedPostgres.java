@@ -194,6 +194,10 @@ public final class ReplicatedPostgres implements AutoCloseable {
         }
     }
 
+    public LocalServer primary() {
+        return primary;
+    }
+
     public DatabaseUrls urls() {
         return server.urls();
     }

@@ -38,7 +38,7 @@ public record StandbyOptions(
                 Disk::of);
     }
 
-    String nodeName() {
+    public String nodeName() {
         return NodeName.of(
                 environment.getOrDefault("ANVIL_NODE_NAME", environment.getOrDefault("CLUSTER_NODE_NAME", "")));
     }

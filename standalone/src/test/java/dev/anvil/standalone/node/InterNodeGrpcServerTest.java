@@ -44,7 +44,7 @@ class InterNodeGrpcServerTest {
     @BeforeEach
     void start() throws IOException {
         server.add(List.of(new View().bindService()));
-        server.start(new HostPort("127.0.0.1", 0), Optional.of(certificate(SECRET)), _ -> {});
+        server.start(new HostPort("127.0.0.1", 0), Optional.of(certificate(SECRET)));
     }
 
     @AfterEach

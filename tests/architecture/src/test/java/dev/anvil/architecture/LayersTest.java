@@ -73,7 +73,8 @@ class LayersTest {
                 "dev.anvil.nativecode..",
                 "dev.anvil.erasure..",
                 "dev.anvil.checksum..",
-                "dev.anvil.placement.."
+                "dev.anvil.placement..",
+"dev.anvil.failover"
             })
     void baseLibrariesUseNoFramework(String library) {
         classes()

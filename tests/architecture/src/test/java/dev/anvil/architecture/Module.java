@@ -15,6 +15,7 @@ enum Module {
     ERASURE,
     CHECKSUM,
     PLACEMENT,
+    FAILOVER,
     S3,
     SIGNATURE,
     SELECT,
@@ -40,7 +41,7 @@ enum Module {
     Set<Module> permittedModules() {
         return switch (this) {
             // These modules do not depend on other modules.
-            case MODEL, NATIVECODE, LIBP2P, S3 -> EnumSet.noneOf(Module.class);
+            case MODEL, NATIVECODE, FAILOVER, LIBP2P, S3 -> EnumSet.noneOf(Module.class);
             case ERASURE, CHECKSUM -> EnumSet.of(NATIVECODE);
             case PLACEMENT, RUNTIME, POLICY -> EnumSet.of(MODEL);
             case SIGNATURE, SELECT -> EnumSet.of(MODEL, S3);
@@ -60,7 +61,7 @@ enum Module {
     /** Returns whether the module may use the contracts at all. Another rule restricts the packages. */
     boolean mayUseContracts() {
         return switch (this) {
-            case MODEL, NATIVECODE, ERASURE, CHECKSUM, PLACEMENT, LIBP2P, POLICY, S3, SIGNATURE, SELECT, COPIER ->
+            case MODEL, NATIVECODE, ERASURE, CHECKSUM, PLACEMENT, FAILOVER, LIBP2P, POLICY, S3, SIGNATURE, SELECT, COPIER ->
                 false;
             case RUNTIME,
                     BLOB,

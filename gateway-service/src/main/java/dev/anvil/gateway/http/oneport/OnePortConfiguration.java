@@ -132,7 +132,7 @@ class OnePortConfiguration {
     }
 
     @Bean
-    GrpcServerLifecycle grpcServerLifecycle(NettyGrpcServerFactory factory, ApplicationEventPublisher publisher) {
-        return new OnePortGrpcServerLifecycle(factory, SHUTDOWN_GRACE_PERIOD, publisher);
+    GrpcServerLifecycle grpcServerLifecycle(NettyGrpcServerFactory factory, ApplicationEventPublisher publisher, ObjectProvider<InterNodeRelayTarget> nodePort) {
+        return new OnePortGrpcServerLifecycle(factory, SHUTDOWN_GRACE_PERIOD, publisher, () -> nodePort.ifAvailable(port -> port.releasePort().run()));
     }
 }

@@ -8,8 +8,17 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 
 /** Stops after Tomcat, which completes requests that arrived through the shared port. */
 final class OnePortGrpcServerLifecycle extends GrpcServerLifecycle {
-    OnePortGrpcServerLifecycle(GrpcServerFactory factory, Duration grace, ApplicationEventPublisher publisher) {
+    private final Runnable releasePort;
+
+    OnePortGrpcServerLifecycle(GrpcServerFactory factory, Duration grace, ApplicationEventPublisher publisher, Runnable releasePort) {
         super(factory, grace, publisher);
+        this.releasePort = releasePort;
+    }
+
+    @Override
+    public void start() {
+        releasePort.run();
+        super.start();
     }
 
     @Override

@@ -1,0 +1,570 @@
+package dev.anvil.failover;
+
+import java.util.HashSet;
+import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import java.util.function.LongSupplier;
+/**
+ * The decisions of one node about the catalogue. PostgreSQL replicates, and makes each commit wait for a standby. Raft
+ * stores the {@link Roster}. This class joins the two by six rules, which {@code docs/models/failover.pml} verifies:
+ *
+ * <dl>
+ *   <dt>FENCE
+ *   <dd>A member confirms nothing to the primary of an earlier term once it has reported the end of its log.
+ *   <dt>MAJORITY
+ *   <dd>An election needs the reports of all members but one. A member that has lost its data does not report.
+ *   <dt>TIMELINE
+ *   <dd>The newest of these logs wins, and continues on the timeline that has the number of the term.
+ *   <dt>STANDBY
+ *   <dd>Every server starts as a standby. A primary that has ended resigns, and is never started again in its term.
+ *   <dt>BARRIER
+ *   <dd>A new primary serves nothing until a member has its whole log, so no answer rests on a commit that can be lost.
+ *   <dt>LEASE
+ *   <dd>The primary serves only while a member has promised not to report, so no read misses the writes of a successor.
+ * </dl>
+ *
+ * <p>The node runs three loops, which may be delayed for any time: it takes the {@link #nextStep}, passes the
+ * {@link #proposal} to Raft, and sends its {@link #status} to the {@link #nodesToCall}. Connections between the servers
+ * ask for permission before they forward anything. Only LEASE depends on a clock, and only on its rate. Thread-safe.
+ */
+public final class Failover {
+    static final long LEASE_MILLIS = 3_000;
+
+    /** Connections with a node end when it has been silent for this long. */
+    private static final long MAX_SILENCE_MILLIS = 5_000;
+
+    /** If the primary has not answered for this long, a node calls the other members too. */
+    private static final long DOUBT_MILLIS = 1_000;
+
+    private static final long CHECK_INTERVAL_MILLIS = 1_000;
+    private static final long HURRIED_CHECK_INTERVAL_MILLIS = 25;
+    private static final long HURRY_MILLIS = 1_500;
+    private static final long RETRY_MILLIS = 2_000;
+
+    /** A primary whose server or disk does not answer for this long resigns. */
+    private static final long SUPERVISION_TIMEOUT_MILLIS = 6_000;
+
+    private static final long STEP_TIMEOUT_MILLIS = 60_000;
+
+    /** A standby that reaches the primary, but has not been able to follow it for this long, is copied again. */
+    private static final long STUCK_MILLIS = 20_000;
+
+    /** The way to the primary of a term: directly, or through a member that has a link to it. */
+    public record Route(int term, CatalogueMember via) {}
+
+    /** What holds for one term only. */
+    private static final class TermState {
+        ServerPhase phase = ServerPhase.UNKNOWN;
+        Optional<LogPosition> endOfLog = Optional.empty();
+        OptionalLong promise = OptionalLong.empty();
+        Optional<PrimaryTerm> primary = Optional.empty();
+
+        /** Whether this process has asked to become the primary, and has not been promoted yet. */
+        boolean candidate;
+
+        boolean checkpointed;
+        OptionalLong stuckSince = OptionalLong.empty();
+    }
+
+    private record RunningStep(FailoverStep step, TermState state, long began) {}
+
+    private final CatalogueMember self;
+    private final LongSupplier clock;
+    private final Contacts contacts;
+    private Roster roster;
+    private Roster saved;
+    private TermState state = new TermState();
+    private Optional<RunningStep> running = Optional.empty();
+    private Map<String, MemberMachine> machines = Map.of();
+    private String serverFailure = "";
+    private String raftFailure = "";
+    private boolean stopping;
+    private boolean dismissed;
+
+    // Milliseconds on the clock.
+    private long termChangedAt;
+    private long promisedAt;
+    private long hurriedAt;
+    private long checkedAt = Contacts.NEVER;
+    private long failedAt = Contacts.NEVER;
+    private long resignedAt = Contacts.NEVER;
+
+    /**
+     * @param saved the last roster that this node has written; if the node is its single member, the primary runs
+     * @param clock monotonic milliseconds
+     */
+    public Failover(CatalogueMember self, Roster saved, LongSupplier clock) {
+        this.self = self;
+        this.clock = clock;
+        this.contacts = new Contacts(clock);
+        this.roster = saved;
+        this.saved = saved;
+        this.termChangedAt = clock.getAsLong();
+        this.hurriedAt = termChangedAt;
+        // The previous process may have given a promise just before its end.
+        this.promisedAt = termChangedAt;
+        if (isSingle()) {
+            lead(List.of());
+        }
+    }
+
+    public CatalogueMember self() {
+        return self;
+    }
+
+    public synchronized Roster roster() {
+        return roster;
+    }
+
+    // What the node learns
+
+    /** A new term takes effect at once for all connections (FENCE). */
+    public synchronized void learn(Roster other) {
+        boolean sameGeneration = other.generation().number() == roster.generation().number();
+        if (!other.supersedes(roster) || (isSingle() && !sameGeneration)) {
+            return;
+        }
+        if (!isOfThisTerm(other)) {
+            state = new TermState();
+        }
+        if (!other.term().equals(roster.term())) {
+            termChangedAt = clock.getAsLong();
+        }
+        dismissed |= roster.lists(self.id()) && !(sameGeneration && other.lists(self.id()));
+        roster = other;
+        hurry();
+    }
+
+    /** Returns the answer to the call of another node. */
+    public synchronized MemberStatus answer(MemberStatus caller) {
+        hear(caller, false);
+        return status();
+    }
+
+    public synchronized void answered(MemberStatus answer) {
+        hear(answer, true);
+        if (isOfThisTerm(answer.roster()) && roster.isPrimary(answer.sender().id()) && answer.phase().leads()) {
+            state.promise = OptionalLong.of(answer.sentAt());
+            promisedAt = clock.getAsLong();
+        }
+    }
+
+    private void hear(MemberStatus other, boolean isAnswer) {
+        learn(other.roster());
+        contacts.add(other, isAnswer);
+        if (isOfThisTerm(other.roster()) && other.promise().isPresent() && roster.isMember(other.sender().id())) {
+            state.primary.ifPresent(primary -> primary.promised(other.sender().id(), other.promise().getAsLong()));
+        }
+    }
+
+    /** @param byAddress the nodes with drives in the view of the cluster */
+    public synchronized void setMachines(Map<String, MemberMachine> byAddress) {
+        machines = Map.copyOf(byAddress);
+    }
+
+    /** @param failure why this member cannot vote, or empty */
+    public synchronized void setRaftFailure(String failure) {
+        raftFailure = failure;
+    }
+
+    /** Checks more often for a moment, for example because the connection of a standby has ended. */
+    public synchronized void hurry() {
+        hurriedAt = clock.getAsLong();
+    }
+
+    public synchronized boolean isInAHurry() {
+        return since(hurriedAt) < HURRY_MILLIS;
+    }
+
+    /** The node is about to stop. If it is the primary, it hands over to another member. */
+    public synchronized void prepareStop() {
+        stopping = true;
+    }
+
+    // What the node tells others
+
+    public synchronized MemberStatus status() {
+        return new MemberStatus(
+                self,
+                roster,
+                clock.getAsLong(),
+                state.phase,
+                state.promise,
+                report(),
+                reachesPrimary(),
+                suspects(),
+                servingTerm()
+                        .map(primary -> new MemberStatus.Primary(
+                                serves(), primary.forks(), primary.current(), selection(primary).changesMembers())),
+                serverFailure.isEmpty() ? raftFailure : serverFailure);
+    }
+
+    /** While all is well, every node calls the primary, and the primary calls no node. */
+    public synchronized List<CatalogueMember> nodesToCall() {
+        if (serves()) {
+            return List.of();
+        }
+        if (reachesPrimary() && since(promisedAt) < DOUBT_MILLIS && primaryServes()) {
+            return roster.primary().stream().toList();
+        }
+        return roster.listed().stream().filter(node -> !node.address().equals(self.address())).toList();
+    }
+
+    private Optional<LogPosition> report() {
+        boolean promiseHasEnded = roster.term().afterResignation() || since(promisedAt) >= LEASE_MILLIS;
+        return state.endOfLog.filter(
+                _ -> state.phase == ServerPhase.FENCED && roster.primary().isEmpty() && promiseHasEnded && !dismissed);
+    }
+
+    private boolean reachesPrimary() {
+        return state.promise.isPresent() && since(promisedAt) < LEASE_MILLIS;
+    }
+
+    private boolean suspects() {
+        return roster.primary().isPresent() && !isElected() && !reachesPrimary() && since(termChangedAt) >= LEASE_MILLIS;
+    }
+
+    // What the node proposes
+
+    /** Returns the successor of the roster that this node wants. It may be lost, delayed or repeated. */
+    public synchronized Optional<Roster> proposal() {
+        if (!roster.isMember(self.id()) || dismissed) {
+            return Optional.empty();
+        }
+        if (roster.primary().isEmpty()) {
+            return candidacy();
+        }
+        if (isElected()) {
+            return proposalOfPrimary();
+        }
+        boolean allSuspect = suspects()
+                && otherMembers().filter(MemberStatus::suspects).count() + 1 >= roster.neededReports();
+        return allSuspect ? Optional.of(roster.withElection(false)) : Optional.empty();
+    }
+
+    /** MAJORITY and TIMELINE. If two members have the same log, Raft accepts one of them. */
+    private Optional<Roster> candidacy() {
+        Optional<LogPosition> own = report();
+        if (own.isEmpty() || stopping) {
+            return Optional.empty();
+        }
+        Set<String> notNewer = otherMembers()
+                .filter(other -> other.report().filter(end -> end.compareTo(own.get()) <= 0).isPresent())
+                .map(other -> other.sender().id())
+                .collect(Collectors.toCollection(HashSet::new));
+        notNewer.add(self.id());
+        if (notNewer.size() < roster.neededReports()
+                || !roster.term().indispensable().stream().allMatch(notNewer::contains)) {
+            return Optional.empty();
+        }
+        state.candidate = true;
+        return Optional.of(roster.withPrimary(self.id()));
+    }
+
+    private Optional<Roster> proposalOfPrimary() {
+        if (roster.hasFailover() && running.filter(this::hangs).isPresent()) {
+            serverFailure = "its PostgreSQL or the disk of its data folder does not answer";
+            resign();
+        }
+        if (!state.phase.leads() && !state.candidate) {
+            // STANDBY
+            return Optional.of(roster.withElection(true));
+        }
+        return servingTerm().flatMap(primary -> {
+            if (roster.term().indispensable().isPresent()) {
+                return Optional.of(roster.withoutIndispensable()).filter(_ -> primary.hasPassedBarrier());
+            }
+            return serves() && !stopping ? selection(primary).next() : Optional.empty();
+        });
+    }
+
+    private boolean hangs(RunningStep step) {
+        boolean isShort = step.step() instanceof FailoverStep.Supervise || step.step() instanceof FailoverStep.Save;
+        return since(step.began()) > (isShort ? SUPERVISION_TIMEOUT_MILLIS : STEP_TIMEOUT_MILLIS);
+    }
+
+    private void resign() {
+        state = new TermState();
+        resignedAt = clock.getAsLong();
+    }
+
+    // What the node does with its server
+
+    /** The caller reports the result with one of the following methods before it asks again. */
+    public synchronized Optional<FailoverStep> nextStep() {
+        Optional<FailoverStep> step = since(failedAt) < RETRY_MILLIS ? Optional.empty() : Optional.ofNullable(choose());
+        running = step.map(chosen -> new RunningStep(chosen, state, clock.getAsLong()));
+        return step;
+    }
+
+    private @Nullable FailoverStep choose() {
+        if (dismissed) {
+            return new FailoverStep.Leave(roster);
+        }
+        if (!saved.equals(roster)) {
+            return new FailoverStep.Save(roster);
+        }
+        if (!roster.lists(self.id())) {
+            return null;
+        }
+        if (isElected()) {
+            return stepOfPrimary();
+        }
+        if (state.phase == ServerPhase.UNKNOWN) {
+            // A primary that has resigned leaves the election to the others, if they can decide it.
+            boolean abstains = roster.primary().isEmpty() && since(resignedAt) < LEASE_MILLIS;
+            return abstains || stopping ? null : new FailoverStep.ReadLog();
+        }
+        return stepOfStandby();
+    }
+
+    private @Nullable FailoverStep stepOfPrimary() {
+        if (state.candidate) {
+            state.candidate = false;
+            return enter(ServerPhase.PROMOTING, new FailoverStep.Promote(roster.term().number()));
+        }
+        PrimaryTerm primary = servingTerm().orElse(null);
+        if (primary == null) {
+            return null;
+        }
+        boolean canLeave = roster.isLeaving(self.id()) && primary.current().size() >= roster.neededReports();
+        if (roster.hasFailover() && (stopping || canLeave)) {
+            return state.checkpointed
+                    ? enter(ServerPhase.STOPPING, new FailoverStep.StopPrimary())
+                    : new FailoverStep.Checkpoint();
+        }
+        return isCheckDue() ? new FailoverStep.Supervise(roster, primary.confirmations(roster)) : null;
+    }
+
+    private @Nullable FailoverStep stepOfStandby() {
+        FailoverStep follow = new FailoverStep.Follow(roster.isMember(self.id()));
+        Optional<MemberStatus.Primary> primary =
+                primaryStatus().filter(_ -> reachesPrimary() && !roster.isLeaving(self.id()));
+        if (primary.isEmpty()) {
+            state.stuckSince = OptionalLong.empty();
+            boolean disconnects = state.phase == ServerPhase.FOLLOWING && (!reachesPrimary() || roster.isLeaving(self.id()));
+            // The data may become readable again, for example when a full disk has space.
+            boolean retries = state.phase == ServerPhase.UNUSABLE && isCheckDue();
+            return disconnects || retries ? enter(ServerPhase.UNKNOWN, new FailoverStep.ReadLog()) : null;
+        }
+        boolean stuck = state.stuckSince.stream().anyMatch(time -> since(time) > STUCK_MILLIS);
+        if (!stuck && state.phase == ServerPhase.FOLLOWING) {
+            return isCheckDue() ? follow : null;
+        }
+        return !stuck && state.phase == ServerPhase.FENCED && isPartOfLogOf(primary.get())
+                ? enter(ServerPhase.FOLLOWING, follow)
+                : enter(ServerPhase.COPYING, new FailoverStep.Copy());
+    }
+
+    /** A former primary usually has commits that no standby received. PostgreSQL cannot take them back. */
+    private boolean isPartOfLogOf(MemberStatus.Primary primary) {
+        LogPosition end = state.endOfLog.orElseThrow();
+        return end.timeline() == roster.term().number() || primary.forks().stream().anyMatch(end::leadsTo);
+    }
+
+    private FailoverStep enter(ServerPhase phase, FailoverStep step) {
+        state.phase = phase;
+        return step;
+    }
+
+    private boolean isCheckDue() {
+        boolean hurried = isInAHurry() && isElected();
+        return since(checkedAt) >= (hurried ? HURRIED_CHECK_INTERVAL_MILLIS : CHECK_INTERVAL_MILLIS);
+    }
+
+    public synchronized void saved(Roster written) {
+        saved = written;
+        complete(() -> serverFailure = roster.lists(self.id()) ? serverFailure : "");
+    }
+
+    /** @param end empty if the node has no data */
+    public synchronized void logRead(Optional<LogPosition> end) {
+        complete(() -> {
+            state.endOfLog = end;
+            state.phase = end.isPresent() ? ServerPhase.FENCED : ServerPhase.UNUSABLE;
+        });
+    }
+
+    public synchronized void copied() {
+        complete(() -> {
+            state.phase = ServerPhase.UNKNOWN;
+            state.stuckSince = OptionalLong.empty();
+        });
+    }
+
+    public synchronized void followed(boolean makesProgress) {
+        complete(() -> {
+            if (makesProgress) {
+                state.stuckSince = OptionalLong.empty();
+                serverFailure = "";
+            } else if (state.stuckSince.isEmpty()) {
+                state.stuckSince = OptionalLong.of(clock.getAsLong());
+            }
+        });
+    }
+
+    /** @param forks where the history of the new timeline leaves each earlier one */
+    public synchronized void promoted(List<LogPosition> forks) {
+        // The reported log may end with a part of a record. A standby with the same part has not diverged.
+        complete(() -> lead(Stream.concat(forks.stream(), state.endOfLog.stream()).toList()));
+    }
+
+    private void lead(List<LogPosition> forks) {
+        state.phase = ServerPhase.PRIMARY;
+        state.primary = Optional.of(new PrimaryTerm(clock, forks));
+        hurry();
+    }
+
+    /** @param flushed the durable end of the log of each connected standby, by its id */
+    public synchronized void supervised(FailoverStep.Supervise step, long endOfLog, Map<String, Long> flushed) {
+        complete(() -> {
+            PrimaryTerm primary = state.primary.orElseThrow();
+            primary.observe(step.roster(), endOfLog, flushed);
+            serverFailure = "";
+            if (primary.confirmations(roster) != step.confirmations()) {
+                hurry();
+            }
+        });
+    }
+
+    public synchronized void checkpointed() {
+        complete(() -> state.checkpointed = true);
+    }
+
+    public synchronized void primaryStopped() {
+        complete(this::resign);
+    }
+
+    /** A step that fails because its term has ended says nothing about this node. */
+    public synchronized void failed(String reason) {
+        FailoverStep step = running.orElseThrow().step();
+        complete(() -> {
+            serverFailure = reason;
+            failedAt = clock.getAsLong();
+            if (!isElected()) {
+                state.phase = step instanceof FailoverStep.ReadLog ? ServerPhase.UNUSABLE : ServerPhase.UNKNOWN;
+            } else if (roster.hasFailover()) {
+                resign();
+            }
+        });
+    }
+
+    /** Ignores the result of a step that began in an earlier term, or before a resignation. */
+    private void complete(Runnable result) {
+        boolean applies = running.orElseThrow().state().equals(state);
+        running = Optional.empty();
+        checkedAt = clock.getAsLong();
+        if (applies) {
+            result.run();
+        }
+    }
+
+    // What connections may do
+
+    /** Returns whether a statement may be passed to the server of this node now (BARRIER and LEASE). */
+    public synchronized boolean serves() {
+        PrimaryTerm primary = servingTerm().orElse(null);
+        return primary != null
+                && (!roster.hasFailover()
+                        || (primary.hasPassedBarrier()
+                                && primary.hasLease(roster)
+                                && roster.term().indispensable().isEmpty()));
+    }
+
+    /** Returns whether sessions that began in this term may stay connected to the server of this node. */
+    public synchronized boolean keepsSessions(int term) {
+        return term == roster.term().number() && state.phase == ServerPhase.PRIMARY;
+    }
+
+    /** Returns whether the primary of this term may send its log to a node, and receive its confirmations. */
+    public synchronized boolean replicatesTo(String id, int term) {
+        return term == roster.term().number()
+                && state.primary.isPresent()
+                && roster.lists(id)
+                && !roster.isLeaving(id);
+    }
+
+    /** Returns whether this node may receive the log of the primary of this term, and confirm it (FENCE). */
+    public synchronized boolean follows(int term) {
+        return term == roster.term().number()
+                && !dismissed
+                && (state.phase == ServerPhase.FOLLOWING || state.phase == ServerPhase.COPYING);
+    }
+
+    /** Returns where new sessions go, or empty if this node knows no primary that serves. */
+    public synchronized Optional<Route> route() {
+        Optional<CatalogueMember> via;
+        if (isElected() || reachesPrimary()) {
+            via = roster.primary().filter(_ -> primaryServes());
+        } else {
+            via = otherMembers()
+                    .filter(other -> other.reachesPrimary() && contacts.sinceAnswer(other.sender().id()) < DOUBT_MILLIS)
+                    .map(MemberStatus::sender)
+                    .findFirst();
+        }
+        return via.map(node -> new Route(roster.term().number(), node));
+    }
+
+    /** Returns whether a connection with a node, which began in this term, is still of use. */
+    public synchronized boolean isConnected(String id, int term) {
+        return term == roster.term().number() && (id.equals(self.id()) || contacts.sinceHeard(id) < MAX_SILENCE_MILLIS);
+    }
+
+    // What people are told
+
+    /** Returns the last status of this node or another, unless it is silent. */
+    public synchronized Optional<MemberStatus> statusOf(String id) {
+        return id.equals(self.id()) ? Optional.of(status()) : contacts.recent(id);
+    }
+
+    public synchronized Optional<MemberStatus.Primary> primaryStatus() {
+        return roster.term()
+                .primary()
+                .flatMap(this::statusOf)
+                .filter(status -> isOfThisTerm(status.roster()))
+                .flatMap(MemberStatus::primary);
+    }
+
+    private boolean primaryServes() {
+        return isElected() ? serves() : primaryStatus().filter(MemberStatus.Primary::serves).isPresent();
+    }
+
+    private Optional<PrimaryTerm> servingTerm() {
+        return state.phase == ServerPhase.PRIMARY ? state.primary : Optional.empty();
+    }
+
+    private MemberSelection selection(PrimaryTerm primary) {
+        return new MemberSelection(self, roster, primary, contacts, machines);
+    }
+
+    /** Returns what the other members have recently said about this term. */
+    private Stream<MemberStatus> otherMembers() {
+        return roster.members().stream()
+                .filter(member -> !member.id().equals(self.id()))
+                .flatMap(member -> contacts.recent(member.id()).stream())
+                .filter(status -> isOfThisTerm(status.roster()));
+    }
+
+    private boolean isOfThisTerm(Roster other) {
+        return other.generation().number() == roster.generation().number()
+                && other.term().number() == roster.term().number();
+    }
+
+    private boolean isElected() {
+        return roster.isPrimary(self.id());
+    }
+
+    private boolean isSingle() {
+        return isElected() && !roster.hasFailover();
+    }
+
+    private long since(long time) {
+        return clock.getAsLong() - time;
+    }
+}

@@ -1,0 +1,8 @@
+package dev.anvil.failover;
+
+/**
+ * What the view of the cluster says about a node with drives. Other nodes do not become members.
+ *
+ * @param retiring whether the operator drains the node, or has removed it
+ */
+public record MemberMachine(String zone, boolean retiring) {}

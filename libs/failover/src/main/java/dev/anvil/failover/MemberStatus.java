@@ -1,0 +1,42 @@
+package dev.anvil.failover;
+
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.List;
+import java.util.Optional;
+/**
+ * What two nodes tell each other, in a call and in its answer. All values refer to the term of the roster.
+ *
+ * @param sentAt milliseconds on the clock of the sender, which only the sender interprets
+ * @param promise the {@code sentAt} of the primary's last answer; for the length of a lease from then on, the sender
+ *     takes part in no election
+ * @param report the end of the sender's log, if it takes part in the election
+ * @param reachesPrimary whether the primary has answered the sender within the length of a lease
+ * @param suspects whether the sender wants an election
+ * @param failure why the sender cannot do its part, or empty
+ */
+public record MemberStatus(
+        CatalogueMember sender,
+        Roster roster,
+        long sentAt,
+        ServerPhase phase,
+        OptionalLong promise,
+        Optional<LogPosition> report,
+        boolean reachesPrimary,
+        boolean suspects,
+        Optional<Primary> primary,
+        String failure) {
+    /**
+     * What only a primary knows.
+     *
+     * @param forks how far the log of the primary follows earlier timelines
+     * @param current the ids of the standbys that keep up
+     * @param changesMembers whether it is about to choose or replace a member
+     */
+    public record Primary(boolean serves, List<LogPosition> forks, Set<String> current, boolean changesMembers) {
+        public Primary {
+            forks = List.copyOf(forks);
+            current = Set.copyOf(current);
+        }
+    }
+}

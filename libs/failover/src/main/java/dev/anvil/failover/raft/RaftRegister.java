@@ -1,0 +1,232 @@
+package dev.anvil.failover.raft;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.List;
+import java.io.IOException;
+import java.util.function.Consumer;
+import dev.anvil.failover.CatalogueMember;
+import java.util.Optional;
+import java.io.Closeable;
+import java.util.UUID;
+import dev.anvil.failover.Roster;
+import java.util.concurrent.TimeoutException;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.io.InterruptedIOException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.RaftConfigKeys;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.SizeInBytes;
+import org.apache.ratis.util.TimeDuration;
+import dev.anvil.failover.raft.RaftNetwork.Kind;
+
+/**
+ * A register in Raft that accepts the first proposal for each version of the roster. It has no other logic, so members
+ * with different versions of Anvil agree about its content.
+ *
+ * <p>A failover adds about two kilobytes to the log, and a healthy cluster adds nothing. Therefore it has no snapshots.
+ */
+public final class RaftRegister implements Closeable {
+    private static final int PROPOSAL_TIMEOUT_SECONDS = 2;
+
+    private final String self;
+    private final RaftNetwork network;
+    private final Register register;
+    private final RaftGroupId group;
+    private final RaftServer server;
+    private final ClientId client = ClientId.randomId();
+    private final AtomicInteger attempts = new AtomicInteger();
+
+    /**
+     * @param self the id of a member of the roster
+     * @param accepted receives each roster that Raft has accepted, after a restart also the earlier ones
+     */
+    public RaftRegister(String self, Roster roster, Path folder, RaftNetwork network, Consumer<Roster> accepted) throws IOException {
+        this.self = self;
+        this.network = network;
+        this.register = new Register(accepted);
+        this.group = RaftGroupId.valueOf(new UUID(0, roster.generation().number()));
+        List<String> founders = roster.generation().founders();
+        this.server = RaftServer.newBuilder()
+                .setServerId(RaftPeerId.valueOf(self))
+                // A later member waits until the leader adds it.
+                .setGroup(RaftGroup.valueOf(group, peers(founders.contains(self) ? founders : List.of())))
+                .setProperties(properties(folder))
+                .setParameters(RaftTransport.parameters(network))
+                .setStateMachine(register)
+                .setOption(RaftStorage.StartupOption.RECOVER)
+                .build();
+        try {
+            server.start();
+        } catch (IOException | RuntimeException e) {
+            server.close();
+            throw e;
+        }
+    }
+
+    private static RaftProperties properties(Path folder) {
+        RaftProperties properties = new RaftProperties();
+        RaftConfigKeys.Rpc.setType(properties, new RaftTransport());
+        RaftServerConfigKeys.setStorageDir(properties, List.of(folder.toFile()));
+        // Raft has a new leader before the lease of a primary on the same machine has expired.
+        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(1_200));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(1_800));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(150));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(600));
+        RaftServerConfigKeys.Rpc.setSleepTime(properties, millis(250));
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(3_000));
+        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf("64KB"));
+        RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("128KB"));
+        RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("1MB"));
+        RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
+        return properties;
+    }
+
+    private static TimeDuration millis(long count) {
+        return TimeDuration.valueOf(count, TimeUnit.MILLISECONDS);
+    }
+
+    private static List<RaftPeer> peers(List<String> ids) {
+        return ids.stream().map(id -> RaftPeer.newBuilder().setId(id).build()).toList();
+    }
+
+    /** Ratis closes itself when its disk fails, and after a long pause of the process. */
+    public boolean isAlive() {
+        try {
+            return server.getDivision(group).getInfo().isAlive();
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Returns the newest roster that the leader knows afterwards. After a failure, the proposal may still win. */
+    public Roster propose(Roster proposal) throws IOException {
+        byte[] message = RosterJson.write(proposal);
+        if (server.getDivision(group).getInfo().getLeaderId() != null) {
+            return RosterJson.read(passToLeader(message), Roster.class);
+        }
+        List<String> others = ids(proposal).stream().filter(id -> !id.equals(self)).toList();
+        String any = others.get(Math.floorMod(attempts.getAndIncrement(), others.size()));
+        return RosterJson.read(network.call(any, Kind.PROPOSAL, message), Roster.class);
+    }
+
+    public byte[] receive(Kind kind, byte[] message) throws IOException {
+        return switch (kind) {
+            case REQUEST_VOTE -> server.requestVote(RequestVoteRequestProto.parseFrom(message)).toByteArray();
+            case APPEND_ENTRIES -> server.appendEntries(AppendEntriesRequestProto.parseFrom(message)).toByteArray();
+            case INSTALL_SNAPSHOT -> server.installSnapshot(InstallSnapshotRequestProto.parseFrom(message)).toByteArray();
+            case START_ELECTION -> server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(message)).toByteArray();
+            case PROPOSAL -> passToLeader(message);
+            case PROPOSAL_FOR_LEADER -> store(message);
+        };
+    }
+
+    private byte[] passToLeader(byte[] proposal) throws IOException {
+        RaftPeerId leader = server.getDivision(group).getInfo().getLeaderId();
+        if (leader == null) {
+            throw new IOException("Raft has no leader");
+        }
+        return leader.equals(server.getId())
+                ? store(proposal)
+                : network.call(leader.toString(), Kind.PROPOSAL_FOR_LEADER, proposal);
+    }
+
+    private byte[] store(byte[] message) throws IOException {
+        if (!server.getDivision(group).getInfo().isLeaderReady()) {
+            throw new IOException("this member is not the leader of Raft");
+        }
+        Roster proposal = RosterJson.read(message, Roster.class);
+        if (register.wouldAccept(proposal)) {
+            if (proposal.leaving().isEmpty()) {
+                // The successor votes before the roster permits the leaving member to delete its log.
+                setVoters(ids(proposal));
+            }
+            await(server.submitClientRequestAsync(RaftClientRequest.newBuilder()
+                    .setClientId(client)
+                    .setCallId(CallId.getAndIncrement())
+                    .setServerId(server.getId())
+                    .setGroupId(group)
+                    .setType(RaftClientRequest.writeRequestType())
+                    .setMessage(Message.valueOf(ByteString.copyFrom(message)))
+                    .build()));
+        }
+        return RosterJson.write(register.value.orElseThrow());
+    }
+
+    /** Ratis answers at once if these are the voters already. */
+    private void setVoters(List<String> ids) throws IOException {
+        await(server.setConfigurationAsync(
+                new SetConfigurationRequest(client, server.getId(), group, CallId.getAndIncrement(), peers(ids))));
+    }
+
+    private static List<String> ids(Roster roster) {
+        return roster.members().stream().map(CatalogueMember::id).toList();
+    }
+
+    private static void await(CompletableFuture<RaftClientReply> request) throws IOException {
+        try {
+            RaftClientReply reply = request.get(PROPOSAL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            if (!reply.isSuccess()) {
+                throw new IOException("Raft has refused the request", reply.getException());
+            }
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException("Raft has not completed the request", e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+    }
+
+    private static final class Register extends BaseStateMachine {
+        private final Consumer<Roster> accepted;
+        private volatile Optional<Roster> value = Optional.empty();
+
+        Register(Consumer<Roster> accepted) {
+            this.accepted = accepted;
+        }
+
+        /** A proposal is the successor of an accepted roster, so it cannot skip a version. */
+        boolean wouldAccept(Roster proposal) {
+            return proposal.version() > value.map(Roster::version).orElse(0L);
+        }
+
+        @Override
+        public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+            LogEntryProto entry = transaction.getLogEntry();
+            Roster proposal = RosterJson.read(entry.getStateMachineLogEntry().getLogData().toByteArray(), Roster.class);
+            if (wouldAccept(proposal)) {
+                value = Optional.of(proposal);
+                accepted.accept(proposal);
+            }
+            updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+            return CompletableFuture.completedFuture(Message.EMPTY);
+        }
+    }
+}

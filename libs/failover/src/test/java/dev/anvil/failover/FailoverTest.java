@@ -1,0 +1,189 @@
+package dev.anvil.failover;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.anvil.testkit.RunsIn;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.EnumSource;
+import dev.anvil.testkit.Seed;
+import java.util.List;
+import dev.anvil.testkit.SeededTest;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import dev.anvil.testkit.Level;
+import java.util.Set;
+import dev.anvil.failover.SimulatedMembers.Defect;
+import dev.anvil.failover.SimulatedMembers.Link;
+import dev.anvil.failover.SimulatedMembers.Node;
+
+@RunsIn({Level.QUICK, Level.MODELS})
+class FailoverTest {
+    private static final int RUNS = Integer.getInteger("anvil.simulation.runs", 20);
+    private static final int MINUTE = 60_000;
+
+    private final SimulatedMembers cluster = new SimulatedMembers(Seed.random(), Set.of());
+
+    @SeededTest
+    void noAnswerIsLostOrStaleAndTheClusterHeals(long seed) {
+        Seed.simulate(seed, RUNS, each -> runFaults(each, Set.of()));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theSimulationNoticesADefect(Defect defect) {
+        assertThatThrownBy(() -> LongStream.range(0, 1_000).forEach(seed -> runFaults(seed, Set.of(defect))))
+                .hasMessageStartingWith("an answer");
+    }
+
+    private static void runFaults(long seed, Set<Defect> defects) {
+        Random random = new Random(seed);
+        SimulatedMembers cluster = new SimulatedMembers(random, defects);
+        IntStream.range(0, 2 + random.nextInt(3)).forEach(_ -> cluster.join("a"));
+        for (int round = 0; round < 4; round++) {
+            cluster.overloaded = random.nextBoolean();
+            int dataLoss = round == 0 ? -1 : random.nextInt(16);
+            for (int fault = 0; fault < 8; fault++) {
+                Node node = cluster.nodes.get(random.nextInt(cluster.nodes.size()));
+                if (fault != dataLoss) {
+                    injectFault(cluster, node, random);
+                } else if (random.nextBoolean()) {
+                    node.loseData();
+                    node.start();
+                } else {
+                    node.loseDisk();
+                }
+                cluster.run(random.nextInt(random.nextBoolean() ? 6_000 : 500));
+            }
+            cluster.overloaded = false;
+            cluster.cut.clear();
+            cluster.nodes.forEach(Node::start);
+            cluster.run(10_000);
+            cluster.runUntil(cluster::isHealthy, 2 * MINUTE);
+        }
+    }
+
+    private static void injectFault(SimulatedMembers cluster, Node node, Random random) {
+        Node other = cluster.nodes.get(random.nextInt(cluster.nodes.size()));
+        boolean replication = random.nextBoolean();
+        switch (random.nextInt(9)) {
+            case 0 -> node.kill();
+            case 1 -> cluster.nodes.forEach(Node::start);
+            case 2 -> node.freeze(random.nextInt(10_000));
+            case 3 -> isolate(cluster, node);
+            case 4 -> cluster.cut.add(new Link(node, other, replication));
+            case 5, 6 -> cluster.cut.removeIf(link -> link.replication() == replication);
+            case 7 -> node.retiring = !node.retiring;
+            default -> {
+                if (cluster.roster().hasFailover()) {
+                    node.crashServer();
+                }
+            }
+        }
+    }
+
+    private static void isolate(SimulatedMembers cluster, Node node) {
+        cluster.nodes.forEach(other -> cut(cluster, node, other));
+    }
+
+    private static void cut(SimulatedMembers cluster, Node one, Node other) {
+        for (boolean replication : List.of(false, true)) {
+            cluster.cut.addAll(List.of(new Link(one, other, replication), new Link(other, one, replication)));
+        }
+    }
+
+    @Test
+    void twoNodesKeepASingleMemberAndTheThirdBringsFailover() {
+        Node second = cluster.join("a");
+        cluster.run(MINUTE);
+        assertThat(cluster.roster().listed()).hasSize(1);
+        assertThat(second.failover.route()).isPresent();
+
+        cluster.join("a");
+        cluster.runUntil(cluster::isHealthy, 10_000);
+    }
+
+    @Test
+    void writesContinueSoonAfterThePrimaryIsCutOff() {
+        start("a", "a");
+        Node primary = cluster.primary();
+
+        isolate(cluster, primary);
+
+        assertThat(awaitSuccessorOf(primary)).isLessThan(5_500);
+        assertThat(primary.failover.route()).isEmpty();
+    }
+
+    @Test
+    void aPlannedStopDoesNotWaitForTheLease() {
+        start("a", "a");
+
+        cluster.primary().failover.prepareStop();
+
+        assertThat(awaitSuccessorOf(cluster.primary())).isLessThan(2_000);
+    }
+
+    @Test
+    void aNodeWithoutALinkToThePrimaryGoesThroughTheThird() {
+        start("a", "a");
+        Roster before = cluster.roster();
+        List<Node> standbys = cluster.members().stream().filter(node -> !node.equals(cluster.primary())).toList();
+
+        cut(cluster, standbys.getFirst(), cluster.primary());
+        cluster.run(MINUTE);
+
+        assertThat(cluster.roster()).isEqualTo(before);
+        assertThat(standbys.getFirst().failover.route().orElseThrow().via()).isEqualTo(standbys.getLast().failover.self());
+    }
+
+    @Test
+    void aDrainedPrimaryPassesItsPlaceOn() {
+        start("a", "a", "a");
+        Node primary = cluster.primary();
+
+        primary.retiring = true;
+
+        cluster.runUntil(() -> cluster.isHealthy() && !cluster.members().contains(primary), MINUTE);
+    }
+
+    @Test
+    void aDeadMemberIsReplacedButNotDuringARestart() {
+        start("a", "a", "a");
+        Node dead = cluster.primary();
+
+        dead.kill();
+
+        assertThat(cluster.runUntil(cluster::isHealthy, 11 * MINUTE)).isGreaterThan(9 * MINUTE);
+        assertThat(cluster.members()).doesNotContain(dead);
+    }
+
+    @Test
+    void membersMoveToNewZones() {
+        start("a", "a");
+
+        start("b", "b", "c");
+
+        assertThat(cluster.members()).extracting(node -> node.zone).containsExactlyInAnyOrder("a", "b", "c");
+    }
+
+    @Test
+    void onlyARecoveryDisplacesACatalogueWithSeveralMembers() {
+        start("a", "a");
+        CatalogueMember other = new CatalogueMember("other", "node9", "");
+
+        assertThat(Roster.single(other, 1, 2, 0).supersedes(cluster.roster())).isFalse();
+        assertThat(Roster.single(other, 1, 2, 1).supersedes(cluster.roster())).isTrue();
+    }
+
+    private void start(String... zones) {
+        Stream.of(zones).forEach(cluster::join);
+        cluster.run(5_000);
+        cluster.runUntil(cluster::isHealthy, MINUTE);
+    }
+
+    private long awaitSuccessorOf(Node primary) {
+        return cluster.runUntil(() -> cluster.nodes.stream().anyMatch(node -> !node.equals(primary) && node.failover.serves()), MINUTE);
+    }
+}

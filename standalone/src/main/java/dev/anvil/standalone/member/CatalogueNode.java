@@ -1,0 +1,414 @@
+package dev.anvil.standalone.member;
+
+import java.time.Duration;
+import dev.anvil.standalone.member.rpc.FailoverGrpcService;
+import dev.anvil.standalone.member.tunnel.LoopbackPort;
+import dev.anvil.failover.FailoverStep;
+import java.util.Set;
+import org.slf4j.LoggerFactory;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import dev.anvil.metadata.database.PrimaryWait;
+import dev.anvil.failover.MemberStatus;
+import dev.anvil.model.DurableFile;
+import java.util.stream.Collectors;
+import java.util.Optional;
+import java.sql.SQLException;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.failover.CatalogueMember;
+import dev.anvil.standalone.member.rpc.TunnelRequest;
+import java.util.function.BooleanSupplier;
+import dev.anvil.failover.MemberMachine;
+import org.slf4j.Logger;
+import dev.anvil.standalone.member.rpc.Enrolment;
+import dev.anvil.failover.Roster;
+import java.util.Map;
+import dev.anvil.standalone.member.rpc.FailoverClient;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.metadata.database.NoPrimaryException;
+import java.io.UncheckedIOException;
+import dev.anvil.standalone.postgres.PostgresFolder;
+import org.jspecify.annotations.Nullable;
+import dev.anvil.standalone.member.tunnel.Pipe;
+import dev.anvil.runtime.membership.NodeView;
+import java.util.concurrent.TimeUnit;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import java.util.concurrent.ConcurrentHashMap;
+import dev.anvil.failover.raft.RaftNetwork;
+import dev.anvil.failover.Failover;
+import java.io.IOException;
+import java.util.Comparator;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import java.util.List;
+import dev.anvil.model.FailureMessage;
+import dev.anvil.runtime.membership.ClusterView;
+
+/**
+ * The part of a node in the catalogue of its cluster. Every node with the role {@code metadata} has a local port that
+ * leads to the primary, and may be chosen as a member. This class runs the three loops of {@link Failover}, each on a
+ * thread of its own, so that neither a disk nor Raft can delay the renewal of a lease.
+ */
+public final class CatalogueNode implements FailoverGrpcService.Handler, PrimaryWait, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(CatalogueNode.class);
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+    private static final Duration HURRIED_INTERVAL = Duration.ofMillis(40);
+    private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(20);
+
+    /** A large catalogue takes hours to copy. The start then continues, and the status shows what is missing. */
+    private static final Duration MAX_WAIT_FOR_COPY = Duration.ofMinutes(1);
+
+    private final MemberOptions options;
+    private final String password;
+    private final MemberFolder folder;
+    private final MemberLocation location;
+    private final FailoverClient nodes;
+    private final MemberServer server;
+    private final MemberVoter voter;
+    private final PrimaryConnections connections;
+    private final LoopbackPort upstream;
+    private final int sessionPort;
+    private final WakeableLoop steps = new WakeableLoop("catalogue-server", this::takeStep);
+    private final WakeableLoop proposals = new WakeableLoop("catalogue-roster", this::propose);
+    private final WakeableLoop calls = new WakeableLoop("catalogue-status", this::callNodes);
+
+    /** The addresses to which a call is under way. */
+    private final Set<String> called = ConcurrentHashMap.newKeySet();
+
+    private volatile Failover failover;
+    private volatile Supplier<ClusterView> view = () -> ClusterView.EMPTY;
+    private volatile @Nullable LoopbackPort sessions;
+    private volatile boolean closed;
+
+    /** @param single the running server, if this node is the single member */
+    CatalogueNode(MemberOptions options, MemberFolder.Saved saved, String password, Optional<SinglePrimary> single)
+            throws IOException, InterruptedException {
+        PostgresFolder postgres = new PostgresFolder(options.folder().postgres());
+        this.options = options;
+        this.password = password;
+        this.folder = new MemberFolder(options.folder());
+        this.location = new MemberLocation(postgres.root());
+        this.failover = newFailover(saved.id(), saved.roster());
+        this.nodes = new FailoverClient(options.channels());
+        this.server = new MemberServer(postgres, options.environment(), password, single);
+        this.voter = new MemberVoter(folder, nodes, this::wake);
+        this.connections = new PrimaryConnections(() -> failover, nodes, server::port, this::hurry);
+        // The port of the single primary later leads to its successors, so that the URLs of the databases stay valid.
+        this.sessionPort = single.isPresent() ? server.port() : EmbeddedPostgres.choosePort(postgres);
+        if (single.isEmpty()) {
+            acceptSessions();
+            DurableFile.write(postgres.port(), sessionPort + "\n");
+        }
+        this.upstream = new LoopbackPort(0, connections::forwardReplication);
+        if (!saved.roster().lists(saved.id())) {
+            server.setDataAside();
+        }
+        List.of(steps, proposals, calls).forEach(WakeableLoop::start);
+    }
+
+    private Failover newFailover(String id, Roster roster) {
+        return new Failover(options.member(id), roster, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
+
+    private void acceptSessions() throws IOException {
+        if (sessions == null) {
+            sessions = new LoopbackPort(sessionPort, connections::forwardSession);
+        }
+    }
+
+    public DatabaseUrls urls() {
+        return EmbeddedPostgres.urls(sessionPort, password);
+    }
+
+    public Roster roster() {
+        return failover.roster();
+    }
+
+    private Duration takeStep() throws InterruptedException {
+        Failover current = failover;
+        Optional<FailoverStep> step = current.nextStep();
+        if (step.isEmpty()) {
+            return interval();
+        }
+        boolean isRoutine = step.get() instanceof FailoverStep.Supervise || step.get() instanceof FailoverStep.Follow;
+        try {
+            connections.check();
+            take(step.get(), current);
+        } catch (IOException | SQLException | RuntimeException e) {
+            String reason = FailureMessage.of(e);
+            if (!closed && !reason.equals(current.status().failure())) {
+                LOG.warn("The server of the catalogue on this node has failed: {}", reason);
+            }
+            current.failed(reason);
+            server.reset();
+            isRoutine = false;
+        }
+        if (!isRoutine) {
+            hurry();
+        }
+        return Duration.ZERO;
+    }
+
+    private void take(FailoverStep step, Failover current) throws IOException, SQLException, InterruptedException {
+        switch (step) {
+            case FailoverStep.Save(Roster roster) -> {
+                save(current.self().id(), roster);
+                current.saved(roster);
+            }
+            case FailoverStep.ReadLog _ -> {
+                server.retireSinglePrimary();
+                acceptSessions();
+                current.logRead(server.readLog());
+            }
+            case FailoverStep.Copy _ -> {
+                LOG.info("Copying the catalogue from its primary");
+                server.copy(upstream.port());
+                current.copied();
+            }
+            case FailoverStep.Follow(boolean confirms) ->
+                current.followed(server.follow(current.self().id(), confirms, upstream.port()));
+            case FailoverStep.Promote(int timeline) -> current.promoted(server.promote(timeline, current.roster()));
+            case FailoverStep.Supervise supervise -> {
+                MemberServer.Progress progress = server.supervise(supervise, location.of(current));
+                current.supervised(supervise, progress.endOfLog(), progress.standbys());
+            }
+            case FailoverStep.Checkpoint _ -> {
+                server.checkpoint();
+                current.checkpointed();
+            }
+            case FailoverStep.StopPrimary _ -> {
+                server.stopPrimary();
+                current.primaryStopped();
+            }
+            case FailoverStep.Leave(Roster roster) -> leave(roster);
+        }
+    }
+
+    private void save(String id, Roster roster) throws IOException {
+        folder.write(id, roster);
+        options.rememberMembers(roster);
+        LOG.info(
+                "The roster of the catalogue has changed: term {}, primary {}, members {}, learners {}",
+                roster.term().number(),
+                roster.primary().map(CatalogueMember::address).orElse("to be elected"),
+                roster.members().stream().map(CatalogueMember::address).toList(),
+                roster.learners().stream().map(CatalogueMember::address).toList());
+        nodes.retain(roster.listed().stream().map(CatalogueMember::address).collect(Collectors.toSet()));
+    }
+
+    /** The log of Raft is deleted last, when the node cannot return with the id that has voted. */
+    private void leave(Roster roster) throws IOException, InterruptedException {
+        server.retireSinglePrimary();
+        acceptSessions();
+        MemberFolder.Saved last = folder.read().orElseThrow();
+        if (!last.roster().isMember(last.id()) || last.roster().generation().equals(roster.generation())) {
+            server.deleteData();
+        } else {
+            server.setDataAside();
+        }
+        String id = MemberFolder.newId();
+        save(id, roster);
+        voter.deleteLog();
+        failover = newFailover(id, roster);
+    }
+
+    private Duration propose() {
+        Failover current = failover;
+        try {
+            voter.maintain(current);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        Roster roster = current.roster();
+        if (roster.isPrimary(current.self().id())) {
+            current.setMachines(machines(view.get()));
+        }
+        Optional<Roster> proposal = current.proposal();
+        if (proposal.isEmpty()) {
+            return interval();
+        }
+        try {
+            if (roster.hasFailover() || !roster.isPrimary(current.self().id())) {
+                current.learn(voter.register().propose(proposal.get()));
+            } else if (proposal.get().version() == roster.version() + 1) {
+                // The single member decides alone.
+                folder.write(current.self().id(), proposal.get());
+                current.learn(proposal.get());
+            }
+            wake();
+        } catch (IOException e) {
+            LOG.debug("A proposal for the roster was not stored, and will be repeated", e);
+        }
+        return HURRIED_INTERVAL;
+    }
+
+    /** If a new node has the address of a former one, the healthier of the two counts. */
+    private static Map<String, MemberMachine> machines(ClusterView view) {
+        return view.nodes(NodeRole.STORAGE).stream()
+                .sorted(Comparator.comparing(NodeView::state))
+                .collect(Collectors.toMap(
+                        node -> node.address().toString(),
+                        node -> new MemberMachine(
+                                node.zone(), node.state() == NodeState.DRAINING || node.state() == NodeState.DECOMMISSIONED),
+                        (healthier, _) -> healthier));
+    }
+
+    private Duration callNodes() {
+        Failover current = failover;
+        connections.check();
+        Stream<String> addresses = current.nodesToCall().stream().map(CatalogueMember::address);
+        // All members that this node knows may have been replaced while it was stopped.
+        Stream<String> seeds = current.route().isEmpty() ? options.otherSeeds().stream() : Stream.empty();
+        Stream.concat(addresses, seeds)
+                .filter(called::add)
+                .forEach(address -> Thread.startVirtualThread(() -> call(current, address)));
+        return interval();
+    }
+
+    private void call(Failover current, String address) {
+        try {
+            current.answered(nodes.exchange(address, current.status()));
+            afterStatus();
+        } catch (IOException e) {
+            LOG.debug("A member of the catalogue does not answer: {}: {}", address, e.getMessage());
+        } finally {
+            called.remove(address);
+        }
+    }
+
+    private void afterStatus() {
+        if (failover.route().isEmpty()) {
+            steps.wake();
+            proposals.wake();
+        }
+    }
+
+    private Duration interval() {
+        return failover.isInAHurry() ? HURRIED_INTERVAL : INTERVAL;
+    }
+
+    private void hurry() {
+        failover.hurry();
+        wake();
+    }
+
+    private void wake() {
+        steps.wake();
+        proposals.wake();
+        calls.wake();
+    }
+
+    @Override
+    public Enrolment enrol() {
+        return new Enrolment(failover.roster(), password);
+    }
+
+    @Override
+    public MemberStatus answer(MemberStatus caller) {
+        Roster before = failover.roster();
+        MemberStatus own = failover.answer(caller);
+        if (own.roster().supersedes(before)) {
+            wake();
+        }
+        afterStatus();
+        return own;
+    }
+
+    @Override
+    public byte[] receiveRaft(String recipient, RaftNetwork.Kind kind, byte[] message) throws IOException {
+        if (!recipient.equals(failover.self().id())) {
+            throw new IOException("this node has given up the id " + recipient);
+        }
+        return voter.register().receive(kind, message);
+    }
+
+    @Override
+    public void connect(TunnelRequest request, Pipe caller) throws IOException {
+        connections.accept(request, caller);
+    }
+
+    @Override
+    public int awaitPrimary() throws SQLException {
+        return connections.awaitRoute().orElseThrow(() -> new NoPrimaryException(whyNoPrimary())).term();
+    }
+
+    private String whyNoPrimary() {
+        Failover current = failover;
+        Roster roster = current.roster();
+        long reached = roster.members().stream().filter(member -> current.statusOf(member.id()).isPresent()).count();
+        if (!roster.hasFailover()) {
+            return "the only node with the catalogue does not answer";
+        }
+        return reached < roster.neededReports()
+                ? "this node reaches %d of the %d nodes with the catalogue, and needs %d"
+                        .formatted(reached, roster.members().size(), roster.neededReports())
+                : "the catalogue has no primary with a current copy yet";
+    }
+
+    /** The primary chooses members among the nodes in this view. */
+    public void watch(Supplier<ClusterView> clusterView) {
+        view = clusterView;
+    }
+
+    /**
+     * Waits until the cluster can do without another node: the third one has made it highly available, and a member
+     * that returns has caught up. A rolling restart relies on this.
+     */
+    public void completeStart() throws InterruptedException {
+        if (!await(MAX_WAIT_FOR_COPY, this::isSettled)) {
+            LOG.warn("The copies of the catalogue are not complete yet; `anvil status` shows their state");
+        }
+    }
+
+    private boolean isSettled() {
+        Failover current = failover;
+        Roster roster = current.roster();
+        String id = current.self().id();
+        boolean isStandby = roster.lists(id) && !roster.isPrimary(id);
+        return roster.isPrimary(id)
+                || current.primaryStatus()
+                        .filter(primary -> primary.serves() && (!isStandby || primary.current().contains(id)))
+                        .filter(primary -> !primary.changesMembers() || (roster.isMember(id) && roster.leaving().isEmpty()))
+                        .isPresent();
+    }
+
+    /** If this node has the primary, returns when another one serves. The services of this node stop afterwards. */
+    public void handOver() throws InterruptedException {
+        Failover current = failover;
+        String id = current.self().id();
+        boolean isPrimary = current.roster().hasFailover() && current.roster().isPrimary(id);
+        current.prepareStop();
+        hurry();
+        if (isPrimary) {
+            boolean _ = await(HANDOVER_TIMEOUT, () -> !current.status().phase().leads() && (current.route().isPresent() || !othersCanServe(current)));
+        }
+        connections.prepareStop();
+    }
+
+    private static boolean othersCanServe(Failover current) {
+        Roster roster = current.roster();
+        return roster.members().stream()
+                .filter(member -> !member.id().equals(current.self().id()))
+                .allMatch(member -> current.statusOf(member.id()).isPresent());
+    }
+
+    private static boolean await(Duration limit, BooleanSupplier condition) throws InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - deadline > 0) {
+                return false;
+            }
+            Thread.sleep(HURRIED_INTERVAL);
+        }
+        return true;
+    }
+
+    @Override
+    public void close() throws IOException, InterruptedException {
+        closed = true;
+        connections.close();
+        List.of(calls, proposals, steps).forEach(WakeableLoop::close);
+        try (nodes; voter; upstream; LoopbackPort _ = sessions) {
+            server.stop();
+        }
+    }
+}

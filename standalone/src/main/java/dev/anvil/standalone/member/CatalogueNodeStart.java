@@ -1,0 +1,102 @@
+package dev.anvil.standalone.member;
+
+import java.time.Duration;
+import dev.anvil.standalone.member.rpc.FailoverGrpcService;
+import dev.anvil.runtime.log.StartupWaitLog;
+import java.util.Optional;
+import java.sql.SQLException;
+import dev.anvil.standalone.member.rpc.Enrolment;
+import dev.anvil.failover.Roster;
+import dev.anvil.standalone.member.rpc.FailoverClient;
+import io.grpc.StatusRuntimeException;
+import dev.anvil.standalone.setting.Secrets;
+import java.time.InstantSource;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import java.io.IOException;
+import java.util.List;
+import dev.anvil.model.FailureMessage;
+import io.grpc.Status;
+
+/** Finds out whether a node has the only catalogue, is one of its members, or has to ask other nodes for it. */
+public final class CatalogueNodeStart {
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+
+    /** Starts the included PostgreSQL as on a single machine. */
+    public interface SingleStart {
+        SinglePrimary run() throws IOException, InterruptedException;
+    }
+
+    private final MemberOptions options;
+    private final MemberFolder folder;
+    private final FailoverGrpcService service;
+
+    public CatalogueNodeStart(MemberOptions options, FailoverGrpcService service) {
+        this.options = options;
+        this.folder = new MemberFolder(options.folder());
+        this.service = service;
+    }
+
+    /** Does not wait for a primary. */
+    public CatalogueNode start(String password, SingleStart single) throws IOException, InterruptedException {
+        Optional<MemberFolder.Saved> saved = folder.read();
+        Optional<Enrolment> enrolment = saved.isEmpty() ? enrol() : Optional.empty();
+        CatalogueNode node;
+        if (enrolment.isPresent()) {
+            Secrets.storePostgresPassword(options.folder(), enrolment.get().password());
+            node = new CatalogueNode(options, save(MemberFolder.newId(), enrolment.get().roster()), enrolment.get().password(), Optional.empty());
+        } else if (saved.isPresent() && !saved.get().isSingle()) {
+            node = new CatalogueNode(options, saved.get(), password, Optional.empty());
+        } else {
+            SinglePrimary primary = single.run();
+            node = new CatalogueNode(options, beginGeneration(primary, saved), password, Optional.of(primary));
+        }
+        service.serve(node);
+        return node;
+    }
+
+    /** The data of a single member may have been recovered or restored since its last start, so learners begin anew. */
+    private MemberFolder.Saved beginGeneration(SinglePrimary primary, Optional<MemberFolder.Saved> saved) throws IOException {
+        Roster.Generation last = saved.map(found -> found.roster().generation()).orElse(new Roster.Generation(0, 0, List.of()));
+        String id = MemberFolder.newId();
+        try {
+            return save(id, Roster.single(
+                    options.member(id), primary.address().timeline(), Math.max(last.number() + 1, System.currentTimeMillis()), last.replaces()));
+        } catch (SQLException e) {
+            throw new IOException("cannot ask PostgreSQL for its timeline: " + FailureMessage.of(e), e);
+        }
+    }
+
+    private MemberFolder.Saved save(String id, Roster roster) throws IOException {
+        folder.write(id, roster);
+        return new MemberFolder.Saved(id, roster);
+    }
+
+    /** Waits for a seed that knows the catalogue. Returns empty if this node is the first seed, and none knows one. */
+    private Optional<Enrolment> enrol() throws InterruptedException {
+        List<String> seeds = options.otherSeeds();
+        if (seeds.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!EmbeddedPostgres.hasDatabases(options.folder().postgres())) {
+            service.reportNoCatalogue();
+        }
+        StartupWaitLog wait = new StartupWaitLog("the catalogue at " + seeds, InstantSource.system());
+        try (FailoverClient nodes = new FailoverClient(options.channels())) {
+            while (true) {
+                boolean mayCreate = options.seeds().getFirst().equals(options.address());
+                for (String seed : seeds) {
+                    try {
+                        return Optional.of(nodes.enrol(seed));
+                    } catch (StatusRuntimeException e) {
+                        mayCreate &= e.getStatus().getCode() == Status.Code.NOT_FOUND;
+                        wait.failed(seed + ": " + e.getMessage());
+                    }
+                }
+                if (mayCreate) {
+                    return Optional.empty();
+                }
+                Thread.sleep(RETRY_INTERVAL);
+            }
+        }
+    }
+}

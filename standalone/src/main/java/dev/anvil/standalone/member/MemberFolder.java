@@ -1,0 +1,64 @@
+package dev.anvil.standalone.member;
+
+import java.nio.file.Files;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.nio.file.NoSuchFileException;
+import java.io.IOException;
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.model.DurableFile;
+import tools.jackson.core.JacksonException;
+import dev.anvil.failover.raft.RosterJson;
+import dev.anvil.failover.Roster;
+import java.util.HexFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+/** The folder {@code postgres/member}, with the id of this node, the last roster that it knew, and its log of Raft. */
+public final class MemberFolder {
+    private static final int ID_BYTES = 8;
+
+    /** One file has both, so that they change together. */
+    public record Saved(String id, Roster roster) {
+        /** Returns whether this node has the only catalogue. */
+        @JsonIgnore
+        public boolean isSingle() {
+            return !roster.hasFailover() && roster.isPrimary(id);
+        }
+    }
+
+    private final Path root;
+    private final Path file;
+
+    public MemberFolder(DataFolder folder) {
+        this.root = folder.postgres().resolve("member");
+        this.file = root.resolve("roster.json");
+    }
+
+    static String newId() {
+        byte[] id = new byte[ID_BYTES];
+        new SecureRandom().nextBytes(id);
+        return HexFormat.of().formatHex(id);
+    }
+
+    public Optional<Saved> read() throws IOException {
+        try {
+            return Optional.of(RosterJson.read(Files.readAllBytes(file), Saved.class));
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        } catch (JacksonException e) {
+            throw new IOException(file + " is damaged: see docs/operations/availability.md", e);
+        }
+    }
+
+    /** Never replaces a roster by an older one. */
+    synchronized void write(String id, Roster roster) throws IOException {
+        if (read().filter(saved -> saved.id().equals(id) && saved.roster().supersedes(roster)).isEmpty()) {
+            DurableFile.syncName(Files.createDirectories(root));
+            DurableFile.write(file, RosterJson.write(new Saved(id, roster)));
+        }
+    }
+
+    Path raft() {
+        return root.resolve("raft");
+    }
+}

@@ -1,0 +1,49 @@
+package dev.anvil.standalone.member;
+
+import dev.anvil.runtime.channel.ServiceChannelFactory;
+import java.util.Map;
+import dev.anvil.failover.CatalogueMember;
+import java.io.IOException;
+import dev.anvil.cli.instance.DataFolder;
+import java.util.stream.Collectors;
+import dev.anvil.failover.Roster;
+import java.util.List;
+import dev.anvil.standalone.setting.PersistedStartOptions;
+/**
+ * What a member must know about its instance.
+ *
+ * @param address at which other nodes reach this one
+ * @param seeds nodes that know the catalogue, for the first start; the first of them may create it
+ */
+public record MemberOptions(
+        DataFolder folder,
+        String address,
+        String name,
+        List<String> seeds,
+        Map<String, String> environment,
+        ServiceChannelFactory channels) {
+    CatalogueMember member(String id) {
+        return new CatalogueMember(id, address, name);
+    }
+
+    List<String> otherSeeds() {
+        return seeds.stream().filter(seed -> !seed.equals(address)).toList();
+    }
+
+    /** With these seeds, a node whose folder {@code postgres} is lost asks the others instead of starting empty. */
+    void rememberMembers(Roster roster) throws IOException {
+        String others = roster.members().stream()
+                .map(CatalogueMember::address)
+                .filter(member -> !member.equals(address))
+                .distinct()
+                .collect(Collectors.joining(","));
+        if (roster.hasFailover()) {
+            PersistedStartOptions.read(folder).with(PersistedStartOptions.CATALOGUE, others).write(folder);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "MemberOptions[" + address + "]";
+    }
+}

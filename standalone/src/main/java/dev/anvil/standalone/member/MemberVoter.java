@@ -1,0 +1,66 @@
+package dev.anvil.standalone.member;
+
+import dev.anvil.standalone.member.rpc.FailoverClient;
+import java.io.Closeable;
+import org.jspecify.annotations.Nullable;
+import dev.anvil.failover.raft.RaftNetwork;
+import dev.anvil.failover.Failover;
+import java.io.IOException;
+import dev.anvil.failover.raft.RaftRegister;
+import org.springframework.util.FileSystemUtils;
+import dev.anvil.failover.Roster;
+/** Runs Raft while this node is one of several members, so that other nodes do not pay for it. Thread-safe. */
+final class MemberVoter implements Closeable {
+    private final MemberFolder folder;
+    private final FailoverClient nodes;
+    private final Runnable onChange;
+    private volatile @Nullable RaftRegister register;
+
+    MemberVoter(MemberFolder folder, FailoverClient nodes, Runnable onChange) {
+        this.folder = folder;
+        this.nodes = nodes;
+        this.onChange = onChange;
+    }
+
+    /** Starts Raft if it is needed and does not run. */
+    synchronized void maintain(Failover failover) throws IOException {
+        Roster roster = failover.roster();
+        String id = failover.self().id();
+        RaftRegister running = register;
+        if (!roster.hasFailover() || !roster.isMember(id) || (running != null && running.isAlive())) {
+            return;
+        }
+        failover.setRaftFailure("its Raft server does not run");
+        close();
+        RaftNetwork network = (recipient, kind, message) -> nodes.callRaft(
+                failover.roster().member(recipient).orElseThrow(() -> new IOException(recipient + " is not a member")),
+                kind,
+                message);
+        register = new RaftRegister(id, roster, folder.raft().resolve(id), network, accepted -> {
+            failover.learn(accepted);
+            onChange.run();
+        });
+        failover.setRaftFailure("");
+    }
+
+    RaftRegister register() throws IOException {
+        RaftRegister running = register;
+        if (running == null) {
+            throw new IOException("Raft does not run on this node");
+        }
+        return running;
+    }
+
+    /** The node has given up the id with which it voted. */
+    synchronized void deleteLog() throws IOException {
+        close();
+        FileSystemUtils.deleteRecursively(folder.raft());
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        try (RaftRegister _ = register) {
+            register = null;
+        }
+    }
+}

@@ -1,0 +1,11 @@
+package dev.anvil.standalone.member;
+
+import java.io.IOException;
+import dev.anvil.standalone.standby.LocalServer;
+/** The server of a cluster with fewer than three nodes, which has its standbys on the drives. */
+public interface SinglePrimary {
+    LocalServer address();
+
+    /** Stops the server and its standbys for good, and tells the drives that their copies are no longer current. */
+    void retire() throws IOException, InterruptedException;
+}

@@ -1,0 +1,164 @@
+package dev.anvil.standalone.member.rpc;
+
+import java.util.Set;
+import dev.anvil.failover.MemberStatus;
+import dev.anvil.failover.CatalogueMember;
+import io.grpc.ManagedChannel;
+import java.time.Duration;
+import dev.anvil.failover.Roster;
+import dev.anvil.failover.raft.RosterJson;
+import java.util.Map;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCallStreamObserver;
+import org.jspecify.annotations.Nullable;
+import dev.anvil.standalone.member.tunnel.Pipe;
+import io.grpc.stub.ClientResponseObserver;
+import dev.anvil.runtime.setting.HostPort;
+import io.grpc.ConnectivityState;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import dev.anvil.failover.raft.RaftNetwork;
+import java.io.IOException;
+import dev.anvil.failover.v1.EnrolRequest;
+import dev.anvil.failover.v1.EnrolResponse;
+import dev.anvil.failover.v1.FailoverServiceGrpc;
+import dev.anvil.failover.v1.RaftRequest;
+import dev.anvil.failover.v1.RaftResponse;
+import dev.anvil.failover.v1.StatusMessage;
+import dev.anvil.failover.v1.TunnelMessage;
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.Context;
+
+/** Calls other nodes by their addresses. Thread-safe. */
+public final class FailoverClient implements AutoCloseable {
+    private static final Duration DEADLINE = Duration.ofMillis(2_500);
+
+    /** Tunnels have a connection of their own, so that a copy of the catalogue does not delay leases and votes. */
+    private record Link(ManagedChannel calls, ManagedChannel tunnels) {
+        void close() {
+            calls.shutdownNow();
+            tunnels.shutdownNow();
+        }
+    }
+
+    private final ServiceChannelFactory channels;
+    private final Map<String, Link> links = new ConcurrentHashMap<>();
+
+    public FailoverClient(ServiceChannelFactory channels) {
+        this.channels = channels;
+    }
+
+    /** @throws StatusRuntimeException with the codes that {@link FailoverGrpcService} explains */
+    public Enrolment enrol(String address) {
+        EnrolResponse response = stub(address).enrol(EnrolRequest.getDefaultInstance());
+        return new Enrolment(RosterJson.read(response.getRoster().toByteArray(), Roster.class), response.getPassword());
+    }
+
+    public MemberStatus exchange(String address, MemberStatus own) throws IOException {
+        Link link = link(address);
+        boolean wasConnected = link.calls().getState(false) == ConnectivityState.READY;
+        try {
+            MemberStatus answer = status(stub(address).exchangeStatus(message(own)));
+            // The handshake should not be a part of the pause, if this node becomes the primary.
+            if (link.tunnels().getState(true) == ConnectivityState.TRANSIENT_FAILURE) {
+                link.tunnels().resetConnectBackoff();
+            }
+            return answer;
+        } catch (StatusRuntimeException e) {
+            if (wasConnected && e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                // After a partition, TCP takes about as long again to resume. Later calls use new connections.
+                link.calls().enterIdle();
+                link.tunnels().enterIdle();
+            }
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    public byte[] callRaft(CatalogueMember recipient, RaftNetwork.Kind kind, byte[] message) throws IOException {
+        try {
+            return stub(recipient.address())
+                    .callRaft(RaftRequest.newBuilder()
+                            .setRecipient(recipient.id())
+                            .setKind(kind.name())
+                            .setMessage(ByteString.copyFrom(message))
+                            .build())
+                    .getMessage()
+                    .toByteArray();
+        } catch (StatusRuntimeException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Does not wait. If the node refuses the connection or cannot be reached, the pipe ends. */
+    public Pipe connect(String address, TunnelRequest request) {
+        Responses responses = new Responses();
+        FailoverServiceGrpc.newStub(link(address).tunnels())
+                .connect(responses)
+                .onNext(TunnelMessage.newBuilder().setTarget(request.toMessage()).build());
+        return responses.pipe();
+    }
+
+    static StatusMessage message(MemberStatus status) {
+        return StatusMessage.newBuilder().setStatus(ByteString.copyFrom(RosterJson.write(status))).build();
+    }
+
+    static MemberStatus status(StatusMessage message) {
+        return RosterJson.read(message.getStatus().toByteArray(), MemberStatus.class);
+    }
+
+    private FailoverServiceGrpc.FailoverServiceBlockingStub stub(String address) {
+        return FailoverServiceGrpc.newBlockingStub(link(address).calls()).withDeadlineAfter(DEADLINE);
+    }
+
+    private Link link(String address) {
+        return links.computeIfAbsent(address, _ -> {
+            HostPort node = HostPort.parse("the address of a node", address);
+            return new Link(channels.open(node), channels.openForData(node));
+        });
+    }
+
+    /** Closes the connections to all other addresses. */
+    public void retain(Set<String> addresses) {
+        links.forEach((address, link) -> {
+            if (!addresses.contains(address) && links.remove(address, link)) {
+                link.close();
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        retain(Set.of());
+    }
+
+    private static final class Responses implements ClientResponseObserver<TunnelMessage, TunnelMessage> {
+        private volatile @Nullable GrpcPipe pipe;
+
+        GrpcPipe pipe() {
+            return Objects.requireNonNull(pipe);
+        }
+
+        @Override
+        public void beforeStart(ClientCallStreamObserver<TunnelMessage> call) {
+            call.disableAutoRequestWithInitial(GrpcPipe.PREFETCHED_MESSAGES);
+            pipe = new GrpcPipe(call, () -> call.cancel("the connection was closed", null));
+        }
+
+        @Override
+        public void onNext(TunnelMessage message) {
+            pipe().onNext(message);
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            pipe().onError(failure);
+        }
+
+        @Override
+        public void onCompleted() {
+            pipe().onCompleted();
+        }
+    }
+}

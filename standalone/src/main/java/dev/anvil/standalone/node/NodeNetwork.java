@@ -1,0 +1,42 @@
+package dev.anvil.standalone.node;
+
+import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.channel.InProcessServerRegistry;
+import java.util.Optional;
+import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.standalone.setting.Secrets;
+import dev.anvil.standalone.setting.UpSettings;
+import dev.anvil.runtime.tls.ClusterTls;
+import java.time.Instant;
+import java.time.InstantSource;
+import dev.anvil.runtime.setting.HostPort;
+import java.io.IOException;
+import dev.anvil.runtime.credential.ClusterSecretProof;
+/**
+ * The connections of this process with other nodes. They exist before the services, because the databases need them.
+ *
+ * @param local the servers that the services of this process reach without a socket
+ * @param tls the certificates for connections to other nodes, if they use TLS
+ */
+public record NodeNetwork(
+        InProcessServerRegistry local, Optional<ClusterTls> tls, ServiceChannelFactory channels, InterNodeGrpcServer server) {
+    /** Does not open a port yet. */
+    public static NodeNetwork of(UpSettings settings, Secrets secrets) {
+        ClusterSecret secret = ClusterSecret.of(secrets.cluster());
+        Optional<ClusterTls> tls = ClusterTls.of(System.getenv())
+                .or(() -> settings.network().map(_ -> ClusterCertificates.issue(secret, Instant.now())));
+        ClusterSecretProof credential = new ClusterSecretProof(secret, InstantSource.system());
+        InProcessServerRegistry local = new InProcessServerRegistry();
+        return new NodeNetwork(local, tls, new ServiceChannelFactory(credential, local, tls), new InterNodeGrpcServer(credential));
+    }
+
+    /** In a network, other nodes call the services of this one through a single port. */
+    public void listen(UpSettings settings) throws IOException {
+        if (settings.separateNodePort().isPresent()) {
+            server.start(settings.separateNodePort().get(), tls);
+        } else if (settings.network().isPresent()) {
+            server.start(new HostPort("127.0.0.1", 0), Optional.empty());
+            server.standInForGateway(settings.api(), tls.orElseThrow());
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package dev.anvil.standalone.member;
+
+import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.sql.Connection;
+import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.testkit.RunsIn;
+import org.junit.jupiter.api.io.TempDir;
+import java.util.Comparator;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Timeout;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.sql.Statement;
+import org.junit.jupiter.api.Test;
+import java.nio.file.Files;
+import dev.anvil.runtime.background.BackgroundTask;
+import java.util.ArrayList;
+import dev.anvil.standalone.postgres.PostgresTools;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import java.util.UUID;
+import dev.anvil.failover.Roster;
+import dev.anvil.failover.CatalogueMember;
+import org.junit.jupiter.api.BeforeEach;
+import java.util.List;
+import java.sql.SQLException;
+import org.springframework.util.FileSystemUtils;
+import dev.anvil.testkit.Level;
+import java.util.Set;
+/** Real servers and real Raft in one process, while a client on each node writes. */
+@RunsIn(Level.DATABASES)
+@Timeout(600)
+class CatalogueNodeIT {
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    @TempDir
+    private Path root;
+
+    private final List<TestNode> nodes = new CopyOnWriteArrayList<>();
+    private final List<BackgroundTask> writers = new ArrayList<>();
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+
+    @BeforeEach
+    void startThreeNodes() throws Exception {
+        join().sql("create table written (id uuid)");
+        join();
+        join();
+        awaitHealth();
+    }
+
+    @AfterEach
+    void everyAcknowledgedWriteIsThere() throws Exception {
+        try {
+            awaitHealth();
+            writers.forEach(BackgroundTask::stop);
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(acknowledged).isSubsetOf(primary().sql("select id from written")));
+        } finally {
+            writers.forEach(BackgroundTask::stop);
+            for (TestNode node : nodes) {
+                node.close();
+            }
+        }
+    }
+
+    @Test
+    void aPrimaryThatEndsIsReplacedAndRejoins() throws Exception {
+        TestNode stopped = primary();
+        stopped.node().handOver();
+        stopped.close();
+        awaitWrites();
+        stopped.start();
+        awaitHealth();
+
+        TestNode crashed = primary();
+        crashed.close();
+        awaitWrites();
+        crashed.start();
+        awaitHealth();
+
+        PostgresTools.kill(primary().postgres().process().orElseThrow());
+        awaitWrites();
+    }
+
+    @Test
+    void aMinorityRefusesAndAnyTwoMembersStart() throws Exception {
+        TestNode primary = primary();
+        List<TestNode> standbys = nodes.stream().filter(node -> !node.equals(primary)).toList();
+        standbys.getFirst().close();
+        awaitWrites();
+        standbys.getLast().close();
+        await().atMost(LIMIT).untilAsserted(() -> assertThatThrownBy(primary.node()::awaitPrimary)
+                .hasMessage("this node reaches 1 of the 3 nodes with the catalogue, and needs 2"));
+        primary.close();
+
+        for (TestNode standby : standbys) {
+            standby.start();
+        }
+        awaitWrites();
+        primary.start();
+    }
+
+    @Test
+    void aDrainedMemberAndOneWithoutItsFolderAreReplaced() throws Exception {
+        TestNode drained = primary();
+        join();
+        drained.state = NodeState.DRAINING;
+        await().atMost(LIMIT).until(() -> !addresses(drained.node().roster()).contains(drained.address.toString()));
+        await().atMost(LIMIT).until(() -> Files.notExists(drained.postgres().data()));
+        awaitHealth();
+
+        TestNode emptied = primary();
+        emptied.close();
+        FileSystemUtils.deleteRecursively(emptied.folder.postgres());
+        emptied.start();
+        awaitHealth();
+
+        // This needs the vote of a new member.
+        TestNode last = primary();
+        last.close();
+        awaitWrites();
+        last.start();
+    }
+
+    private TestNode join() throws IOException, InterruptedException {
+        TestNode node = new TestNode(root.resolve("node" + nodes.size()), nodes).start();
+        writers.add(new BackgroundTask("writer", () -> write(node)));
+        writers.getLast().start();
+        return node;
+    }
+
+    private Duration write(TestNode node) throws InterruptedException {
+        try (Connection connection = node.connect();
+                Statement statement = connection.createStatement()) {
+            while (true) {
+                String id = UUID.randomUUID().toString();
+                statement.execute("insert into written values ('" + id + "')");
+                acknowledged.add(id);
+                Thread.sleep(20);
+            }
+        } catch (SQLException _) {
+            // The write may or may not have happened.
+            return Duration.ofMillis(100);
+        }
+    }
+
+    private Roster roster() {
+        return nodes.stream().map(node -> node.node().roster()).max(Comparator.comparingLong(Roster::version)).orElseThrow();
+    }
+
+    private static List<String> addresses(Roster roster) {
+        return roster.members().stream().map(CatalogueMember::address).toList();
+    }
+
+    private TestNode primary() {
+        String address = await().atMost(LIMIT).until(() -> roster().primary(), Optional::isPresent).orElseThrow().address();
+        return nodes.stream().filter(node -> node.address.toString().equals(address)).findFirst().orElseThrow();
+    }
+
+    private void awaitWrites() {
+        int before = acknowledged.size();
+        await().atMost(LIMIT).until(() -> acknowledged.size() > before + 20);
+    }
+
+    private void awaitHealth() {
+        awaitWrites();
+        await().atMost(LIMIT).ignoreExceptions().until(() ->
+                primary().sql("show synchronous_standby_names").getFirst().startsWith("ANY 2") && roster().listed().size() == Roster.SIZE);
+    }
+}

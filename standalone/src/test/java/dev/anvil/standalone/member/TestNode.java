@@ -1,0 +1,139 @@
+package dev.anvil.standalone.member;
+
+import dev.anvil.runtime.membership.NodeRole;
+import java.sql.Connection;
+import java.time.Instant;
+import io.grpc.Server;
+import dev.anvil.standalone.output.StartupProgress;
+import java.sql.DriverManager;
+import dev.anvil.standalone.member.rpc.FailoverGrpcService;
+import io.grpc.netty.NettyServerBuilder;
+import java.util.Deque;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.membership.NodeState;
+import java.util.concurrent.TimeUnit;
+import java.io.IOException;
+import java.nio.file.Path;
+import dev.anvil.standalone.postgres.PostgresFolder;
+import java.time.InstantSource;
+import java.sql.Statement;
+import java.nio.file.Files;
+import dev.anvil.runtime.setting.PostgresUrl;
+import java.util.ArrayList;
+import dev.anvil.runtime.membership.NodeView;
+import java.util.Optional;
+import dev.anvil.model.NodeId;
+import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.standalone.standby.LocalServer;
+import dev.anvil.testkit.FreePorts;
+import dev.anvil.cli.instance.DataFolder;
+import java.util.ArrayDeque;
+import dev.anvil.runtime.channel.InProcessServerRegistry;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import java.util.List;
+import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.runtime.setting.HostPort;
+import java.sql.SQLException;
+import java.net.InetSocketAddress;
+import dev.anvil.runtime.membership.ClusterView;
+
+/** A node with PostgreSQL, Raft and its port for other nodes, but without the services. */
+final class TestNode implements AutoCloseable {
+    private static final String PASSWORD = "password";
+    private static final ClusterSecretProof PROOF =
+            new ClusterSecretProof(ClusterSecret.of("the secret of this cluster"), InstantSource.system());
+
+    final DataFolder folder;
+    final HostPort address;
+    volatile NodeState state = NodeState.UP;
+
+    private final List<TestNode> cluster;
+    private final Deque<AutoCloseable> started = new ArrayDeque<>();
+    private volatile @Nullable CatalogueNode node;
+
+    TestNode(Path root, List<TestNode> cluster) throws IOException {
+        this.folder = new DataFolder(Files.createDirectories(root));
+        this.address = new HostPort("127.0.0.1", FreePorts.one());
+        this.cluster = cluster;
+        cluster.add(this);
+    }
+
+    TestNode start() throws IOException, InterruptedException {
+        FailoverGrpcService service = new FailoverGrpcService();
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress(address.host(), address.port()))
+                .addService(service)
+                .permitKeepAliveWithoutCalls(true)
+                .permitKeepAliveTime(1, TimeUnit.SECONDS)
+                .build()
+                .start();
+        started.push(() -> server.shutdownNow().awaitTermination());
+        MemberOptions options = new MemberOptions(
+                folder,
+                address.toString(),
+                "",
+                cluster.stream().map(other -> other.address.toString()).toList(),
+                System.getenv(),
+                new ServiceChannelFactory(PROOF, new InProcessServerRegistry(), Optional.empty()));
+        node = new CatalogueNodeStart(options, service).start(PASSWORD, this::startSingle);
+        started.push(node());
+        node().watch(() -> ClusterView.of(1, false, cluster.stream().map(TestNode::view).toList()));
+        return this;
+    }
+
+    private NodeView view() {
+        return new NodeView(NodeId.create(), NodeRole.STORAGE, address, "", state, Instant.EPOCH, List.of(), false);
+    }
+
+    private SinglePrimary startSingle() throws IOException, InterruptedException {
+        EmbeddedPostgres postgres =
+                EmbeddedPostgres.start(folder.postgres(), PASSWORD, System.getenv(), new StartupProgress(System.out));
+        started.push(postgres);
+        return new SinglePrimary() {
+            @Override
+            public LocalServer address() {
+                return new LocalServer(postgres.port(), PASSWORD);
+            }
+
+            @Override
+            public void retire() throws IOException, InterruptedException {
+                postgres.close();
+            }
+        };
+    }
+
+    CatalogueNode node() {
+        return Objects.requireNonNull(node);
+    }
+
+    PostgresFolder postgres() {
+        return new PostgresFolder(folder.postgres());
+    }
+
+    Connection connect() throws SQLException {
+        PostgresUrl url = PostgresUrl.parse("URL", node().urls().regional());
+        return DriverManager.getConnection(url.jdbcUrl(), url.user(), url.password());
+    }
+
+    /** Returns the first column. */
+    List<String> sql(String text) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (Connection connection = connect();
+                Statement statement = connection.createStatement()) {
+            boolean hasRows = statement.execute(text);
+            while (hasRows && statement.getResultSet().next()) {
+                values.add(statement.getResultSet().getString(1));
+            }
+        }
+        return values;
+    }
+
+    /** Without a handover, the others see the same as after a crash. */
+    @Override
+    public void close() throws Exception {
+        while (!started.isEmpty()) {
+            started.pop().close();
+        }
+    }
+}
