@@ -60,6 +60,9 @@ class FailoverTest {
             cluster.overloaded = false;
             cluster.cut.clear();
             cluster.nodes.forEach(Node::start);
+            if (cluster.nodes.stream().filter(node -> !node.retiring).count() < Roster.SIZE) {
+                cluster.nodes.forEach(node -> node.retiring = false);
+            }
             cluster.run(10_000);
             cluster.runUntil(cluster::isHealthy, 2 * MINUTE);
         }
