@@ -136,8 +136,8 @@ end:
     WITH((me + 3) % NODES)
     :: d_step { SERVES(me) && known[me] == last && members[last] == BEFORE ->
             append(term[last], me, JOINT); known[me] = last }
-    :: d_step { SERVES(me) && known[me] == last && members[last] == JOINT && me != 2
-                && (HANDED_OVER(0, me) || HANDED_OVER(1, me) || HANDED_OVER(3, me)) ->
+    :: d_step { SERVES(me) && known[me] == last && members[last] == JOINT && me != 2 &&
+                (HANDED_OVER(0, me) || HANDED_OVER(1, me) || HANDED_OVER(3, me)) ->
             append(term[last], me, AFTER); known[me] = last }
 #endif
     od

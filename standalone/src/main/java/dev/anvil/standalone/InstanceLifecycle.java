@@ -1,6 +1,5 @@
 package dev.anvil.standalone;
 
-import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.ServiceAddresses;
@@ -13,6 +12,7 @@ import dev.anvil.runtime.watchdog.GarbageCollectionWatchdog;
 import dev.anvil.standalone.backup.BackupSchedule;
 import dev.anvil.standalone.database.InstanceDatabases;
 import dev.anvil.standalone.meter.ConsoleMetrics;
+import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.output.InstanceLogFile;
 import dev.anvil.standalone.output.OutputFileRotation;
 import dev.anvil.standalone.output.ReadyMessage;
@@ -128,7 +128,7 @@ final class InstanceLifecycle {
         network.listen(settings);
         ServiceLauncher services =
                 components.add("services", ServiceLauncher.start(settings, secrets, network, databases, progress));
-components.add("handover of the catalogue", databases.join()::handOver);
+        components.add("handover of the catalogue", databases.join()::handOver);
         if (settings.roles().runs(ServiceRole.STORAGE)) {
             new DriveFolders(folder, settings.drives()).markAsUsed();
         }
@@ -219,8 +219,8 @@ components.add("handover of the catalogue", databases.join()::handOver);
     }
 
     private void requireUnusedDrives() {
-new DriveFolders(folder, requestedSettings.drives()).requireUnused();
-}
+        new DriveFolders(folder, requestedSettings.drives()).requireUnused();
+    }
 
     private static HostPort withLocalHost(UpSettings settings, HostPort address) {
         return new HostPort(settings.localHost(address), address.port());
@@ -235,12 +235,20 @@ new DriveFolders(folder, requestedSettings.drives()).requireUnused();
     }
 
     /** PostgreSQL starts at the same time as the services that do not need it. */
-    private CompletableFuture<InstanceDatabases> startDatabases(UpSettings settings, Secrets secrets, NodeNetwork network) {
+    private CompletableFuture<InstanceDatabases> startDatabases(
+            UpSettings settings, Secrets secrets, NodeNetwork network) {
         CompletableFuture<InstanceDatabases> started = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("databases").start(() -> {
             try {
                 started.complete(components.add(
-                        "PostgreSQL", InstanceDatabases.start(settings, secrets, network, progress, this::requireUnusedDrives, this::updateReadyFiles)));
+                        "PostgreSQL",
+                        InstanceDatabases.start(
+                                settings,
+                                secrets,
+                                network,
+                                progress,
+                                this::requireUnusedDrives,
+                                this::updateReadyFiles)));
             } catch (Throwable e) {
                 // The metadata service waits for the result, whatever it is.
                 started.completeExceptionally(e);

@@ -1,6 +1,7 @@
 package dev.anvil.failover;
 
 import java.util.regex.Pattern;
+
 /**
  * A node that has, or could have, a server of the catalogue.
  *

@@ -1,11 +1,12 @@
 package dev.anvil.failover;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
-import java.util.Map;
-import java.util.List;
-import java.util.TreeMap;
-import java.util.Optional;
+
 /** The last status of each other node. Times are milliseconds on the clock of this node. Not thread-safe. */
 final class Contacts {
     /** So long ago that every timeout has passed. */
@@ -34,7 +35,10 @@ final class Contacts {
             // A node with a new id has given up the one that it had.
             byId.values()
                     .removeIf(other -> now - other.heardAt() > FORGET_MILLIS
-                            || other.status().sender().address().equals(status.sender().address()));
+                            || other.status()
+                                    .sender()
+                                    .address()
+                                    .equals(status.sender().address()));
         }
         byId.put(
                 status.sender().id(),
@@ -51,7 +55,10 @@ final class Contacts {
     }
 
     List<MemberStatus> recent() {
-        return byId.values().stream().filter(this::isRecent).map(Contact::status).toList();
+        return byId.values().stream()
+                .filter(this::isRecent)
+                .map(Contact::status)
+                .toList();
     }
 
     private boolean isRecent(Contact contact) {

@@ -1,15 +1,16 @@
 package dev.anvil.failover;
 
 import java.util.HashSet;
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.stream.Stream;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The decisions of one node about the catalogue. PostgreSQL replicates, and makes each commit wait for a standby. Raft
  * stores the {@link Roster}. This class joins the two by six rules, which {@code docs/models/failover.pml} verifies:
@@ -126,7 +127,8 @@ public final class Failover {
 
     /** A new term takes effect at once for all connections (FENCE). */
     public synchronized void learn(Roster other) {
-        boolean sameGeneration = other.generation().number() == roster.generation().number();
+        boolean sameGeneration =
+                other.generation().number() == roster.generation().number();
         if (!other.supersedes(roster) || (isSingle() && !sameGeneration)) {
             return;
         }
@@ -149,7 +151,9 @@ public final class Failover {
 
     public synchronized void answered(MemberStatus answer) {
         hear(answer, true);
-        if (isOfThisTerm(answer.roster()) && roster.isPrimary(answer.sender().id()) && answer.phase().leads()) {
+        if (isOfThisTerm(answer.roster())
+                && roster.isPrimary(answer.sender().id())
+                && answer.phase().leads()) {
             state.promise = OptionalLong.of(answer.sentAt());
             promisedAt = clock.getAsLong();
         }
@@ -158,17 +162,20 @@ public final class Failover {
     private void hear(MemberStatus other, boolean isAnswer) {
         learn(other.roster());
         contacts.add(other, isAnswer);
-        if (isOfThisTerm(other.roster()) && other.promise().isPresent() && roster.isMember(other.sender().id())) {
-            state.primary.ifPresent(primary -> primary.promised(other.sender().id(), other.promise().getAsLong()));
+        if (isOfThisTerm(other.roster())
+                && other.promise().isPresent()
+                && roster.isMember(other.sender().id())) {
+            state.primary.ifPresent(primary ->
+                    primary.promised(other.sender().id(), other.promise().getAsLong()));
         }
     }
 
-    /** @param byAddress the nodes with drives in the view of the cluster */
+    /** Takes the nodes with drives from the view of the cluster. */
     public synchronized void setMachines(Map<String, MemberMachine> byAddress) {
         machines = Map.copyOf(byAddress);
     }
 
-    /** @param failure why this member cannot vote, or empty */
+    /** Takes the reason why this member cannot vote, or an empty text. */
     public synchronized void setRaftFailure(String failure) {
         raftFailure = failure;
     }
@@ -201,7 +208,10 @@ public final class Failover {
                 suspects(),
                 servingTerm()
                         .map(primary -> new MemberStatus.Primary(
-                                serves(), primary.forks(), primary.current(), selection(primary).changesMembers())),
+                                serves(),
+                                primary.forks(),
+                                primary.current(),
+                                selection(primary).changesMembers())),
                 serverFailure.isEmpty() ? raftFailure : serverFailure);
     }
 
@@ -213,7 +223,9 @@ public final class Failover {
         if (reachesPrimary() && since(promisedAt) < DOUBT_MILLIS && primaryServes()) {
             return roster.primary().stream().toList();
         }
-        return roster.listed().stream().filter(node -> !node.address().equals(self.address())).toList();
+        return roster.listed().stream()
+                .filter(node -> !node.address().equals(self.address()))
+                .toList();
     }
 
     private Optional<LogPosition> report() {
@@ -227,7 +239,10 @@ public final class Failover {
     }
 
     private boolean suspects() {
-        return roster.primary().isPresent() && !isElected() && !reachesPrimary() && since(termChangedAt) >= LEASE_MILLIS;
+        return roster.primary().isPresent()
+                && !isElected()
+                && !reachesPrimary()
+                && since(termChangedAt) >= LEASE_MILLIS;
     }
 
     // What the node proposes
@@ -243,8 +258,8 @@ public final class Failover {
         if (isElected()) {
             return proposalOfPrimary();
         }
-        boolean allSuspect = suspects()
-                && otherMembers().filter(MemberStatus::suspects).count() + 1 >= roster.neededReports();
+        boolean allSuspect =
+                suspects() && otherMembers().filter(MemberStatus::suspects).count() + 1 >= roster.neededReports();
         return allSuspect ? Optional.of(roster.withElection(false)) : Optional.empty();
     }
 
@@ -255,7 +270,9 @@ public final class Failover {
             return Optional.empty();
         }
         Set<String> notNewer = otherMembers()
-                .filter(other -> other.report().filter(end -> end.compareTo(own.get()) <= 0).isPresent())
+                .filter(other -> other.report()
+                        .filter(end -> end.compareTo(own.get()) <= 0)
+                        .isPresent())
                 .map(other -> other.sender().id())
                 .collect(Collectors.toCollection(HashSet::new));
         notNewer.add(self.id());
@@ -327,7 +344,9 @@ public final class Failover {
     private @Nullable FailoverStep stepOfPrimary() {
         if (state.candidate) {
             state.candidate = false;
-            return enter(ServerPhase.PROMOTING, new FailoverStep.Promote(roster.term().number()));
+            return enter(
+                    ServerPhase.PROMOTING,
+                    new FailoverStep.Promote(roster.term().number()));
         }
         PrimaryTerm primary = servingTerm().orElse(null);
         if (primary == null) {
@@ -348,7 +367,8 @@ public final class Failover {
                 primaryStatus().filter(_ -> reachesPrimary() && !roster.isLeaving(self.id()));
         if (primary.isEmpty()) {
             state.stuckSince = OptionalLong.empty();
-            boolean disconnects = state.phase == ServerPhase.FOLLOWING && (!reachesPrimary() || roster.isLeaving(self.id()));
+            boolean disconnects =
+                    state.phase == ServerPhase.FOLLOWING && (!reachesPrimary() || roster.isLeaving(self.id()));
             // The data may become readable again, for example when a full disk has space.
             boolean retries = state.phase == ServerPhase.UNUSABLE && isCheckDue();
             return disconnects || retries ? enter(ServerPhase.UNKNOWN, new FailoverStep.ReadLog()) : null;
@@ -365,7 +385,8 @@ public final class Failover {
     /** A former primary usually has commits that no standby received. PostgreSQL cannot take them back. */
     private boolean isPartOfLogOf(MemberStatus.Primary primary) {
         LogPosition end = state.endOfLog.orElseThrow();
-        return end.timeline() == roster.term().number() || primary.forks().stream().anyMatch(end::leadsTo);
+        return end.timeline() == roster.term().number()
+                || primary.forks().stream().anyMatch(end::leadsTo);
     }
 
     private FailoverStep enter(ServerPhase phase, FailoverStep step) {
@@ -383,7 +404,7 @@ public final class Failover {
         complete(() -> serverFailure = roster.lists(self.id()) ? serverFailure : "");
     }
 
-    /** @param end empty if the node has no data */
+    /** The end is empty if the node has no data. */
     public synchronized void logRead(Optional<LogPosition> end) {
         complete(() -> {
             state.endOfLog = end;
@@ -409,10 +430,11 @@ public final class Failover {
         });
     }
 
-    /** @param forks where the history of the new timeline leaves each earlier one */
+    /** The forks are the positions at which the new timeline has left earlier ones. */
     public synchronized void promoted(List<LogPosition> forks) {
         // The reported log may end with a part of a record. A standby with the same part has not diverged.
-        complete(() -> lead(Stream.concat(forks.stream(), state.endOfLog.stream()).toList()));
+        complete(() ->
+                lead(Stream.concat(forks.stream(), state.endOfLog.stream()).toList()));
     }
 
     private void lead(List<LogPosition> forks) {
@@ -421,7 +443,7 @@ public final class Failover {
         hurry();
     }
 
-    /** @param flushed the durable end of the log of each connected standby, by its id */
+    /** Takes the durable end of the log on the primary, and on each connected standby by its id. */
     public synchronized void supervised(FailoverStep.Supervise step, long endOfLog, Map<String, Long> flushed) {
         complete(() -> {
             PrimaryTerm primary = state.primary.orElseThrow();
@@ -484,10 +506,7 @@ public final class Failover {
 
     /** Returns whether the primary of this term may send its log to a node, and receive its confirmations. */
     public synchronized boolean replicatesTo(String id, int term) {
-        return term == roster.term().number()
-                && state.primary.isPresent()
-                && roster.lists(id)
-                && !roster.isLeaving(id);
+        return term == roster.term().number() && state.primary.isPresent() && roster.lists(id) && !roster.isLeaving(id);
     }
 
     /** Returns whether this node may receive the log of the primary of this term, and confirm it (FENCE). */
@@ -504,7 +523,8 @@ public final class Failover {
             via = roster.primary().filter(_ -> primaryServes());
         } else {
             via = otherMembers()
-                    .filter(other -> other.reachesPrimary() && contacts.sinceAnswer(other.sender().id()) < DOUBT_MILLIS)
+                    .filter(other -> other.reachesPrimary()
+                            && contacts.sinceAnswer(other.sender().id()) < DOUBT_MILLIS)
                     .map(MemberStatus::sender)
                     .findFirst();
         }
@@ -532,7 +552,9 @@ public final class Failover {
     }
 
     private boolean primaryServes() {
-        return isElected() ? serves() : primaryStatus().filter(MemberStatus.Primary::serves).isPresent();
+        return isElected()
+                ? serves()
+                : primaryStatus().filter(MemberStatus.Primary::serves).isPresent();
     }
 
     private Optional<PrimaryTerm> servingTerm() {

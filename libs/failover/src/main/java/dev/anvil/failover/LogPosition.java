@@ -1,6 +1,7 @@
 package dev.anvil.failover;
 
 import java.util.Comparator;
+
 /** A position in PostgreSQL's write-ahead log. A later timeline is newer, however long the earlier one has become. */
 public record LogPosition(int timeline, long offset) implements Comparable<LogPosition> {
     private static final Comparator<LogPosition> OLDEST_FIRST =

@@ -1,12 +1,13 @@
 package dev.anvil.failover;
 
-import java.util.Map;
-import java.util.stream.Stream;
-import java.util.List;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 /**
  * The primary's choice of the members. It replaces one at a time, in three versions of the roster:
  *
@@ -27,7 +28,8 @@ record MemberSelection(
 
     /** Returns the next version of the roster, if one is due. */
     Optional<Roster> next() {
-        List<CatalogueMember> announced = roster.members().stream().map(this::asAnnounced).toList();
+        List<CatalogueMember> announced =
+                roster.members().stream().map(this::asAnnounced).toList();
         if (!announced.equals(roster.members())) {
             return Optional.of(roster.withMembers(announced, roster.leaving()));
         }
@@ -53,11 +55,14 @@ record MemberSelection(
 
     /** A node can return with another address or name. */
     private CatalogueMember asAnnounced(CatalogueMember member) {
-        return isSelf(member) ? self : contacts.recent(member.id()).map(MemberStatus::sender).orElse(member);
+        return isSelf(member)
+                ? self
+                : contacts.recent(member.id()).map(MemberStatus::sender).orElse(member);
     }
 
     private Optional<Roster> completeReplacement(CatalogueMember leaving) {
-        Optional<CatalogueMember> gone = roster.members().stream().filter(this::isGone).findFirst();
+        Optional<CatalogueMember> gone =
+                roster.members().stream().filter(this::isGone).findFirst();
         if (gone.isPresent() && !isGone(leaving)) {
             return Optional.of(roster.withMembers(roster.members(), gone.map(CatalogueMember::id)));
         }
@@ -85,10 +90,11 @@ record MemberSelection(
 
     /** The present learners come first, so that they keep their place among equals. */
     private Stream<CatalogueMember> candidates() {
-        Stream<CatalogueMember> learners = roster.learners().stream()
-                .filter(learner -> !hasFailedFor(learner, GIVE_UP_LEARNER_MILLIS));
+        Stream<CatalogueMember> learners =
+                roster.learners().stream().filter(learner -> !hasFailedFor(learner, GIVE_UP_LEARNER_MILLIS));
         Stream<CatalogueMember> others = contacts.recent().stream()
-                .filter(status -> status.failure().isEmpty() && !roster.lists(status.sender().id()))
+                .filter(status -> status.failure().isEmpty()
+                        && !roster.lists(status.sender().id()))
                 .map(MemberStatus::sender)
                 .filter(node -> machines.containsKey(node.address()));
         return Stream.concat(learners, others).filter(node -> !isRetiring(node));
@@ -133,7 +139,8 @@ record MemberSelection(
     }
 
     private boolean sharesZone(CatalogueMember node, List<CatalogueMember> others) {
-        return others.stream().anyMatch(other -> machine(other).zone().equals(machine(node).zone()));
+        return others.stream()
+                .anyMatch(other -> machine(other).zone().equals(machine(node).zone()));
     }
 
     private MemberMachine machine(CatalogueMember node) {
@@ -141,7 +148,9 @@ record MemberSelection(
     }
 
     private List<CatalogueMember> membersExcept(CatalogueMember excluded) {
-        return roster.members().stream().filter(member -> !member.equals(excluded)).toList();
+        return roster.members().stream()
+                .filter(member -> !member.equals(excluded))
+                .toList();
     }
 
     private boolean isSelf(CatalogueMember member) {

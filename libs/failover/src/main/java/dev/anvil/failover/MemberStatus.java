@@ -1,9 +1,10 @@
 package dev.anvil.failover;
 
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
 /**
  * What two nodes tell each other, in a call and in its answer. All values refer to the term of the roster.
  *

@@ -1,12 +1,13 @@
 package dev.anvil.failover;
 
-import java.util.OptionalLong;
-import java.util.function.LongSupplier;
-import java.util.Map;
-import java.util.Set;
-import java.util.List;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
 /** What a primary has learned about its standbys since its promotion. Not thread-safe. */
 final class PrimaryTerm {
     /** Shorter than the promise, because the clocks of two machines run at different rates. */
@@ -71,7 +72,8 @@ final class PrimaryTerm {
         });
         currentAt
                 .entrySet()
-                .removeIf(standby -> !flushed.containsKey(standby.getKey()) || now - standby.getValue() > MAX_LAG_MILLIS);
+                .removeIf(
+                        standby -> !flushed.containsKey(standby.getKey()) || now - standby.getValue() > MAX_LAG_MILLIS);
         promises.keySet().removeIf(id -> !roster.isMember(id));
         previousEnd = OptionalLong.of(endOfLog);
     }

@@ -1,8 +1,9 @@
 package dev.anvil.failover;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+
 /**
  * The members of the catalogue and their primary. This is the only value on which the nodes need consensus: Raft
  * accepts one successor for each version. Nodes pass it on to each other, so every roster that a node knows was valid
@@ -42,7 +43,8 @@ public record Roster(
      * @param afterResignation whether the previous primary has stopped by itself, so that its lease need not expire
      * @param indispensable the formerly single member, until another one has confirmed all of its commits
      */
-    public record Term(int number, Optional<String> primary, boolean afterResignation, Optional<String> indispensable) {}
+    public record Term(
+            int number, Optional<String> primary, boolean afterResignation, Optional<String> indispensable) {}
 
     public Roster {
         members = List.copyOf(members);

@@ -1,23 +1,24 @@
 package dev.anvil.failover;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.anvil.testkit.RunsIn;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.provider.EnumSource;
-import dev.anvil.testkit.Seed;
-import java.util.List;
-import dev.anvil.testkit.SeededTest;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import dev.anvil.testkit.Level;
-import java.util.Set;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.anvil.failover.SimulatedMembers.Defect;
 import dev.anvil.failover.SimulatedMembers.Link;
 import dev.anvil.failover.SimulatedMembers.Node;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.SeededTest;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @RunsIn({Level.QUICK, Level.MODELS})
 class FailoverTest {
@@ -132,13 +133,16 @@ class FailoverTest {
     void aNodeWithoutALinkToThePrimaryGoesThroughTheThird() {
         start("a", "a");
         Roster before = cluster.roster();
-        List<Node> standbys = cluster.members().stream().filter(node -> !node.equals(cluster.primary())).toList();
+        List<Node> standbys = cluster.members().stream()
+                .filter(node -> !node.equals(cluster.primary()))
+                .toList();
 
         cut(cluster, standbys.getFirst(), cluster.primary());
         cluster.run(MINUTE);
 
         assertThat(cluster.roster()).isEqualTo(before);
-        assertThat(standbys.getFirst().failover.route().orElseThrow().via()).isEqualTo(standbys.getLast().failover.self());
+        assertThat(standbys.getFirst().failover.route().orElseThrow().via())
+                .isEqualTo(standbys.getLast().failover.self());
     }
 
     @Test
@@ -187,6 +191,7 @@ class FailoverTest {
     }
 
     private long awaitSuccessorOf(Node primary) {
-        return cluster.runUntil(() -> cluster.nodes.stream().anyMatch(node -> !node.equals(primary) && node.failover.serves()), MINUTE);
+        return cluster.runUntil(
+                () -> cluster.nodes.stream().anyMatch(node -> !node.equals(primary) && node.failover.serves()), MINUTE);
     }
 }

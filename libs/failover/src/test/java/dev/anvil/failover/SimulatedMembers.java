@@ -1,18 +1,19 @@
 package dev.anvil.failover;
 
-import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.TreeMap;
-import java.util.Comparator;
-import java.util.Random;
-import java.util.function.BooleanSupplier;
 import java.util.ArrayList;
-import java.util.Optional;
-import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Comparator;
 import java.util.HashSet;
-import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /**
  * Nodes that run {@link Failover} with models of PostgreSQL, Raft and the network, on a simulated clock. Clients write
  * and read on each node that says that it serves, and every answer is compared with all earlier ones.
@@ -83,8 +84,13 @@ final class SimulatedMembers {
     boolean isHealthy() {
         return register.hasFailover()
                 && register.primary().isPresent()
-                && members().stream().allMatch(node -> node.runs() && node.phase() != ServerPhase.UNKNOWN && register.isMember(node.self.id()))
-                && primary().failover.status().primary()
+                && members().stream()
+                        .allMatch(node ->
+                                node.runs() && node.phase() != ServerPhase.UNKNOWN && register.isMember(node.self.id()))
+                && primary()
+                        .failover
+                        .status()
+                        .primary()
                         .filter(status -> status.serves() && status.current().size() == 2 && !status.changesMembers())
                         .isPresent();
     }
@@ -94,7 +100,10 @@ final class SimulatedMembers {
         long start = now;
         do {
             if (now - start > limitMillis) {
-                throw new IllegalStateException("no progress: " + nodes.stream().map(node -> "\n" + node.failover.status()).toList());
+                throw new IllegalStateException("no progress: "
+                        + nodes.stream()
+                                .map(node -> "\n" + node.failover.status())
+                                .toList());
             }
             tick();
         } while (!condition.getAsBoolean());
@@ -245,7 +254,8 @@ final class SimulatedMembers {
                     call(members().getFirst());
                 }
                 failover.setMachines(nodes.stream()
-                        .collect(Collectors.toMap(node -> node.self.address(), node -> new MemberMachine(node.zone, node.retiring))));
+                        .collect(Collectors.toMap(
+                                node -> node.self.address(), node -> new MemberMachine(node.zone, node.retiring))));
                 failover.proposal().ifPresent(this::propose);
             }
         }
@@ -268,7 +278,9 @@ final class SimulatedMembers {
                 failover.learn(proposal);
                 return;
             }
-            List<Node> voters = members().stream().filter(node -> node.runs() && reaches(node, false)).toList();
+            List<Node> voters = members().stream()
+                    .filter(node -> node.runs() && reaches(node, false))
+                    .toList();
             if (voters.size() >= 2) {
                 // The proposal can be accepted after the end of its sender.
                 Node leader = voters.get(random.nextInt(voters.size()));
@@ -281,7 +293,8 @@ final class SimulatedMembers {
         }
 
         private void serveClients() {
-            boolean serves = defects.contains(Defect.SERVES_WITHOUT_LEASE) ? failover.keepsSessions(leads) : failover.serves();
+            boolean serves =
+                    defects.contains(Defect.SERVES_WITHOUT_LEASE) ? failover.keepsSessions(leads) : failover.serves();
             if (leads == 0 || !serves) {
                 return;
             }
@@ -330,9 +343,11 @@ final class SimulatedMembers {
                 }
                 case FailoverStep.ReadLog _ -> {
                     crashServer();
-                    failover.logRead(log.isEmpty() ? Optional.empty() : Optional.of(new LogPosition(log.getLast(), log.size())));
+                    failover.logRead(
+                            log.isEmpty() ? Optional.empty() : Optional.of(new LogPosition(log.getLast(), log.size())));
                 }
-                case FailoverStep.Copy _ -> copy(at(roster.primary().orElseThrow()), roster.term().number());
+                case FailoverStep.Copy _ ->
+                    copy(at(roster.primary().orElseThrow()), roster.term().number());
                 case FailoverStep.Follow _ -> {
                     upstream = Optional.of(roster);
                     failover.followed(madeProgress);

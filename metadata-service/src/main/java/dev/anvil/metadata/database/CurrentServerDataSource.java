@@ -20,7 +20,7 @@ final class CurrentServerDataSource extends AbstractDataSource {
     private final Properties properties;
 
     CurrentServerDataSource(PrimaryWait primary, Supplier<PostgresUrl> address, Properties properties) {
-this.primary = primary;
+        this.primary = primary;
         this.address = address;
         this.properties = properties;
     }

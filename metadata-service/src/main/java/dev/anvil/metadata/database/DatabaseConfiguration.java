@@ -20,11 +20,15 @@ class DatabaseConfiguration {
     PostgresPoolFactory postgresPool(
             DatabaseSettings settings,
             ObjectProvider<MovedDatabaseUrls> moved,
-ObjectProvider<PrimaryWait> primary,
+            ObjectProvider<PrimaryWait> primary,
             ObjectProvider<MeterRegistry> meters,
             InstantSource clock) {
         return new PostgresPoolFactory(
-                settings, moved.getIfAvailable(() -> MovedDatabaseUrls.NONE), primary.getIfAvailable(() -> PrimaryWait.NONE), meters.getIfUnique(), clock);
+                settings,
+                moved.getIfAvailable(() -> MovedDatabaseUrls.NONE),
+                primary.getIfAvailable(() -> PrimaryWait.NONE),
+                meters.getIfUnique(),
+                clock);
     }
 
     @Bean

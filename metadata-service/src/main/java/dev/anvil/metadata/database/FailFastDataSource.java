@@ -31,7 +31,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
     private final HikariDataSource pool;
     private final WriteGuardedDataSource connections;
     private final StandbyBarrier barrier;
-private final PrimaryWait primary;
+    private final PrimaryWait primary;
     private final UnpooledConnectionFactory healthCheckConnections;
     private final StartupDatabaseRetry wait;
     private final BooleanSupplier starting;
@@ -54,7 +54,7 @@ private final PrimaryWait primary;
             HikariDataSource pool,
             WriteGuardedDataSource connections,
             StandbyBarrier barrier,
-PrimaryWait primary,
+            PrimaryWait primary,
             UnpooledConnectionFactory healthCheckConnections,
             StartupDatabaseRetry wait,
             BooleanSupplier starting) {
@@ -62,7 +62,7 @@ PrimaryWait primary,
         this.pool = pool;
         this.connections = connections;
         this.barrier = barrier;
-this.primary = primary;
+        this.primary = primary;
         this.healthCheckConnections = healthCheckConnections;
         this.wait = wait;
         this.starting = starting;
@@ -77,8 +77,8 @@ this.primary = primary;
         }
         int number = primary.awaitPrimary();
         if (number != primaryNumber) {
-changePrimary(number);
-}
+            changePrimary(number);
+        }
         if (!reachable) {
             throw new SQLTransientConnectionException("the " + pool.getPoolName() + " database is not reachable");
         }

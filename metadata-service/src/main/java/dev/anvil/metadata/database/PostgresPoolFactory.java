@@ -48,17 +48,21 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
 
     private final DatabaseSettings settings;
     private final MovedDatabaseUrls moved;
-private final PrimaryWait primary;
+    private final PrimaryWait primary;
     private final @Nullable MeterRegistry meters;
     private final InstantSource clock;
     private volatile boolean starting = true;
 
     PostgresPoolFactory(
-            DatabaseSettings settings, MovedDatabaseUrls moved, PrimaryWait primary, @Nullable MeterRegistry meters, InstantSource clock) {
+            DatabaseSettings settings,
+            MovedDatabaseUrls moved,
+            PrimaryWait primary,
+            @Nullable MeterRegistry meters,
+            InstantSource clock) {
         settings.validate();
         this.settings = settings;
         this.moved = moved;
-this.primary = primary;
+        this.primary = primary;
         this.meters = meters;
         this.clock = clock;
     }
@@ -109,10 +113,16 @@ this.primary = primary;
         if (meters != null) {
             config.setMetricRegistry(meters);
         }
-        DataSource healthChecks = barrier.guard(new CurrentServerDataSource(primary, 
-                () -> forHealthChecks(address.get()), properties(settings.healthCheckTimeout())));
+        DataSource healthChecks = barrier.guard(new CurrentServerDataSource(
+                primary, () -> forHealthChecks(address.get()), properties(settings.healthCheckTimeout())));
         return new FailFastDataSource(
-                new HikariDataSource(config), connections, barrier, primary, healthChecks::getConnection, wait, () -> starting);
+                new HikariDataSource(config),
+                connections,
+                barrier,
+                primary,
+                healthChecks::getConnection,
+                wait,
+                () -> starting);
     }
 
     /** Uses its own connection, because migrations may take longer than the statement timeout. */
@@ -138,8 +148,8 @@ this.primary = primary;
     }
 
     UnpooledConnectionFactory directConnections(Schema schema, String variable, String url) {
-        DataSource dataSource =
-                new CurrentServerDataSource(primary, address(schema, variable, url), properties(settings.connectionTimeout()));
+        DataSource dataSource = new CurrentServerDataSource(
+                primary, address(schema, variable, url), properties(settings.connectionTimeout()));
         return dataSource::getConnection;
     }
 

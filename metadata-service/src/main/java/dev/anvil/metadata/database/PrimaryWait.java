@@ -1,6 +1,7 @@
 package dev.anvil.metadata.database;
 
 import java.sql.SQLException;
+
 /** Lets requests wait for the end of a failover instead of failing. Only {@code anvil up} has such a bean. */
 @FunctionalInterface
 public interface PrimaryWait {

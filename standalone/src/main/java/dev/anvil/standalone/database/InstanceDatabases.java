@@ -1,25 +1,22 @@
 package dev.anvil.standalone.database;
 
-import dev.anvil.standalone.member.rpc.FailoverGrpcService;
-import java.util.function.Supplier;
-import dev.anvil.metadata.database.PrimaryWait;
-import dev.anvil.standalone.member.SinglePrimary;
-import dev.anvil.standalone.member.CatalogueNode;
-import dev.anvil.standalone.member.MemberOptions;
-import dev.anvil.standalone.standby.LocalServer;
-import dev.anvil.standalone.member.MemberFolder;
-import dev.anvil.runtime.setting.HostPort;
-import dev.anvil.standalone.node.NodeNetwork;
-import java.util.Objects;
-import dev.anvil.standalone.member.CatalogueNodeStart;
-import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.database.MovedDatabaseUrls;
+import dev.anvil.metadata.database.PrimaryWait;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.PostgresUrl;
+import dev.anvil.standalone.member.CatalogueNode;
+import dev.anvil.standalone.member.CatalogueNodeStart;
+import dev.anvil.standalone.member.MemberFolder;
+import dev.anvil.standalone.member.MemberOptions;
+import dev.anvil.standalone.member.SinglePrimary;
+import dev.anvil.standalone.member.rpc.FailoverGrpcService;
+import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.DatabaseUrls;
@@ -27,6 +24,7 @@ import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
+import dev.anvil.standalone.standby.LocalServer;
 import dev.anvil.standalone.standby.ReplicatedPostgres;
 import dev.anvil.standalone.standby.StandbyOptions;
 import java.io.Closeable;
@@ -35,7 +33,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,11 +88,16 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
     }
 
     /**
- * @param requireUnusedDrives fails if no new catalogue may be created
- * @param afterMove called when the URLs have changed
- */
+     * @param requireUnusedDrives fails if no new catalogue may be created
+     * @param afterMove called when the URLs have changed
+     */
     public static InstanceDatabases start(
-            UpSettings settings, Secrets secrets, NodeNetwork network, StartupProgress progress, Runnable requireUnusedDrives, Runnable afterMove)
+            UpSettings settings,
+            Secrets secrets,
+            NodeNetwork network,
+            StartupProgress progress,
+            Runnable requireUnusedDrives,
+            Runnable afterMove)
             throws IOException, InterruptedException {
         DataFolder folder = settings.folder();
         InstanceDatabases databases = new InstanceDatabases(StandbyOptions.of(settings, secrets), afterMove);
@@ -123,7 +128,8 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
         return databases;
     }
 
-    private void startShared(UpSettings settings, NodeNetwork network, StartupProgress progress, Runnable requireUnusedDrives)
+    private void startShared(
+            UpSettings settings, NodeNetwork network, StartupProgress progress, Runnable requireUnusedDrives)
             throws IOException, InterruptedException {
         if (new MemberFolder(folder).read().filter(saved -> !saved.isSingle()).isPresent()) {
             // The process may have ended after the third node joined, and before the drives were told.
@@ -138,14 +144,15 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
                 network.channels());
         FailoverGrpcService service = new FailoverGrpcService();
         network.server().add(service);
-        node = Optional.of(new CatalogueNodeStart(options, service).start(standbys.secrets().postgresPassword(), () -> {
-            requireNoOtherDatabases(folder, settings.remembered());
-            if (!options.seeds().isEmpty() && !EmbeddedPostgres.hasDatabases(folder.postgres())) {
-                requireUnusedDrives.run();
-            }
-            startIncluded(progress);
-            return new IncludedPrimary(Objects.requireNonNull(included));
-        }));
+        node = Optional.of(new CatalogueNodeStart(options, service)
+                .start(standbys.secrets().postgresPassword(), () -> {
+                    requireNoOtherDatabases(folder, settings.remembered());
+                    if (!options.seeds().isEmpty() && !EmbeddedPostgres.hasDatabases(folder.postgres())) {
+                        requireUnusedDrives.run();
+                    }
+                    startIncluded(progress);
+                    return new IncludedPrimary(Objects.requireNonNull(included));
+                }));
     }
 
     private final class IncludedPrimary implements SinglePrimary {
@@ -180,7 +187,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
     public void awaitMembers(Supplier<ClusterView> view) throws InterruptedException {
         if (node.isPresent()) {
             node.get().watch(view);
-node.get().completeStart();
+            node.get().completeStart();
         }
     }
 
@@ -215,7 +222,7 @@ node.get().completeStart();
                 && (variables.isEmpty() || wereIncluded(variables.get(), settings.folder()))
                 && !settings.remembered().values().containsKey(EXTERNAL)
                 && !settings.remembered().values().containsKey(JOINED)
- && !hasOtherMembers(settings)
+                && !hasOtherMembers(settings)
                 && !EmbeddedPostgres.hasDatabases(postgres);
     }
 
@@ -317,7 +324,9 @@ node.get().completeStart();
     /** Returns the current URLs, or {@link DatabaseUrls#NONE}. */
     public DatabaseUrls urls() {
         ReplicatedPostgres server = included;
-        return external().or(() -> node.map(CatalogueNode::urls)).orElse(server == null ? DatabaseUrls.NONE : server.urls());
+        return external()
+                .or(() -> node.map(CatalogueNode::urls))
+                .orElse(server == null ? DatabaseUrls.NONE : server.urls());
     }
 
     /** Returns the URLs unless they are those of the included server, which other machines cannot reach. */
@@ -333,9 +342,9 @@ node.get().completeStart();
     @Override
     public void close() throws IOException, InterruptedException {
         moveCheck.stop();
-if (node.isPresent()) {
-node.get().close();
-}
+        if (node.isPresent()) {
+            node.get().close();
+        }
         ReplicatedPostgres server = included;
         if (server != null) {
             server.close();

@@ -106,7 +106,8 @@ public final class ClusterJoinProcedure {
                 PersistedStartOptions.NETWORK, settings.network().orElseThrow().host());
         Files.createDirectories(settings.folder().root());
         Optional<DatabaseUrls> databases = DatabaseUrls.of(cluster);
-        boolean sharesIncluded = cluster.containsKey(PersistedStartOptions.CATALOGUE) && settings.roles().runs(ServiceRole.METADATA);
+        boolean sharesIncluded = cluster.containsKey(PersistedStartOptions.CATALOGUE)
+                && settings.roles().runs(ServiceRole.METADATA);
         Optional<String> obstacle = sharesIncluded ? Optional.empty() : obstacleToMetadataRole(databases);
         // The options of this command.
         others.putAll(settings.remembered().values());
@@ -126,7 +127,10 @@ public final class ClusterJoinProcedure {
         return obstacle.map(reason -> "This node uses the database through "
                         + cluster.get(NewNodeEnvironmentVariables.METADATA_ADDRESSES)
                         + ", and refuses requests while that node is stopped. The reason: " + reason + ".")
-                .orElse(sharesIncluded ? "This node uses the included PostgreSQL of the cluster." : "This node connects to PostgreSQL itself.");
+                .orElse(
+                        sharesIncluded
+                                ? "This node uses the included PostgreSQL of the cluster."
+                                : "This node connects to PostgreSQL itself.");
     }
 
     private Optional<String> obstacleToMetadataRole(Optional<DatabaseUrls> databases) {

@@ -45,7 +45,9 @@ public final class NewNodeEnvironmentVariables {
                         .map(QuicMultiaddr::text)));
         databases.ifPresent(urls -> variables.putAll(urls.variables()));
         if (databases.isEmpty() && settings.roles().runs(ServiceRole.METADATA)) {
-            variables.put(PersistedStartOptions.CATALOGUE, settings.nodeAddress().orElseThrow().toString());
+            variables.put(
+                    PersistedStartOptions.CATALOGUE,
+                    settings.nodeAddress().orElseThrow().toString());
         }
         // If the new node cannot connect to PostgreSQL, it uses the catalogue through this one.
         List<HostPort> metadata = settings.roles().runs(ServiceRole.METADATA)

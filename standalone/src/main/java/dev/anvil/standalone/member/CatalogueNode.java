@@ -1,47 +1,47 @@
 package dev.anvil.standalone.member;
 
-import java.time.Duration;
-import dev.anvil.standalone.member.rpc.FailoverGrpcService;
-import dev.anvil.standalone.member.tunnel.LoopbackPort;
-import dev.anvil.failover.FailoverStep;
-import java.util.Set;
-import org.slf4j.LoggerFactory;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import dev.anvil.metadata.database.PrimaryWait;
-import dev.anvil.failover.MemberStatus;
-import dev.anvil.model.DurableFile;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import java.sql.SQLException;
-import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.failover.CatalogueMember;
-import dev.anvil.standalone.member.rpc.TunnelRequest;
-import java.util.function.BooleanSupplier;
-import dev.anvil.failover.MemberMachine;
-import org.slf4j.Logger;
-import dev.anvil.standalone.member.rpc.Enrolment;
-import dev.anvil.failover.Roster;
-import java.util.Map;
-import dev.anvil.standalone.member.rpc.FailoverClient;
-import dev.anvil.runtime.membership.NodeRole;
-import dev.anvil.metadata.database.NoPrimaryException;
-import java.io.UncheckedIOException;
-import dev.anvil.standalone.postgres.PostgresFolder;
-import org.jspecify.annotations.Nullable;
-import dev.anvil.standalone.member.tunnel.Pipe;
-import dev.anvil.runtime.membership.NodeView;
-import java.util.concurrent.TimeUnit;
-import dev.anvil.standalone.postgres.EmbeddedPostgres;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.anvil.failover.raft.RaftNetwork;
 import dev.anvil.failover.Failover;
-import java.io.IOException;
-import java.util.Comparator;
-import dev.anvil.standalone.setting.DatabaseUrls;
-import java.util.List;
+import dev.anvil.failover.FailoverStep;
+import dev.anvil.failover.MemberMachine;
+import dev.anvil.failover.MemberStatus;
+import dev.anvil.failover.Roster;
+import dev.anvil.failover.raft.RaftNetwork;
+import dev.anvil.metadata.database.NoPrimaryException;
+import dev.anvil.metadata.database.PrimaryWait;
+import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.standalone.member.rpc.Enrolment;
+import dev.anvil.standalone.member.rpc.FailoverClient;
+import dev.anvil.standalone.member.rpc.FailoverGrpcService;
+import dev.anvil.standalone.member.rpc.TunnelRequest;
+import dev.anvil.standalone.member.tunnel.LoopbackPort;
+import dev.anvil.standalone.member.tunnel.Pipe;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.postgres.PostgresFolder;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The part of a node in the catalogue of its cluster. Every node with the role {@code metadata} has a local port that
@@ -248,7 +248,8 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 .collect(Collectors.toMap(
                         node -> node.address().toString(),
                         node -> new MemberMachine(
-                                node.zone(), node.state() == NodeState.DRAINING || node.state() == NodeState.DECOMMISSIONED),
+                                node.zone(),
+                                node.state() == NodeState.DRAINING || node.state() == NodeState.DECOMMISSIONED),
                         (healthier, _) -> healthier));
     }
 
@@ -328,13 +329,18 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
 
     @Override
     public int awaitPrimary() throws SQLException {
-        return connections.awaitRoute().orElseThrow(() -> new NoPrimaryException(whyNoPrimary())).term();
+        return connections
+                .awaitRoute()
+                .orElseThrow(() -> new NoPrimaryException(whyNoPrimary()))
+                .term();
     }
 
     private String whyNoPrimary() {
         Failover current = failover;
         Roster roster = current.roster();
-        long reached = roster.members().stream().filter(member -> current.statusOf(member.id()).isPresent()).count();
+        long reached = roster.members().stream()
+                .filter(member -> current.statusOf(member.id()).isPresent())
+                .count();
         if (!roster.hasFailover()) {
             return "the only node with the catalogue does not answer";
         }
@@ -366,8 +372,10 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         boolean isStandby = roster.lists(id) && !roster.isPrimary(id);
         return roster.isPrimary(id)
                 || current.primaryStatus()
-                        .filter(primary -> primary.serves() && (!isStandby || primary.current().contains(id)))
-                        .filter(primary -> !primary.changesMembers() || (roster.isMember(id) && roster.leaving().isEmpty()))
+                        .filter(primary -> primary.serves()
+                                && (!isStandby || primary.current().contains(id)))
+                        .filter(primary -> !primary.changesMembers()
+                                || (roster.isMember(id) && roster.leaving().isEmpty()))
                         .isPresent();
     }
 
@@ -379,7 +387,10 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         current.prepareStop();
         hurry();
         if (isPrimary) {
-            boolean _ = await(HANDOVER_TIMEOUT, () -> !current.status().phase().leads() && (current.route().isPresent() || !othersCanServe(current)));
+            boolean _ = await(
+                    HANDOVER_TIMEOUT,
+                    () -> !current.status().phase().leads()
+                            && (current.route().isPresent() || !othersCanServe(current)));
         }
         connections.prepareStop();
     }
@@ -407,7 +418,10 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         closed = true;
         connections.close();
         List.of(calls, proposals, steps).forEach(WakeableLoop::close);
-        try (nodes; voter; upstream; LoopbackPort _ = sessions) {
+        try (nodes;
+                voter;
+                upstream;
+                LoopbackPort _ = sessions) {
             server.stop();
         }
     }

@@ -1,21 +1,21 @@
 package dev.anvil.standalone.member;
 
-import java.time.Duration;
-import dev.anvil.standalone.member.rpc.FailoverGrpcService;
-import dev.anvil.runtime.log.StartupWaitLog;
-import java.util.Optional;
-import java.sql.SQLException;
-import dev.anvil.standalone.member.rpc.Enrolment;
 import dev.anvil.failover.Roster;
-import dev.anvil.standalone.member.rpc.FailoverClient;
-import io.grpc.StatusRuntimeException;
-import dev.anvil.standalone.setting.Secrets;
-import java.time.InstantSource;
-import dev.anvil.standalone.postgres.EmbeddedPostgres;
-import java.io.IOException;
-import java.util.List;
 import dev.anvil.model.FailureMessage;
+import dev.anvil.runtime.log.StartupWaitLog;
+import dev.anvil.standalone.member.rpc.Enrolment;
+import dev.anvil.standalone.member.rpc.FailoverClient;
+import dev.anvil.standalone.member.rpc.FailoverGrpcService;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.setting.Secrets;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
 
 /** Finds out whether a node has the only catalogue, is one of its members, or has to ask other nodes for it. */
 public final class CatalogueNodeStart {
@@ -43,7 +43,11 @@ public final class CatalogueNodeStart {
         CatalogueNode node;
         if (enrolment.isPresent()) {
             Secrets.storePostgresPassword(options.folder(), enrolment.get().password());
-            node = new CatalogueNode(options, save(MemberFolder.newId(), enrolment.get().roster()), enrolment.get().password(), Optional.empty());
+            node = new CatalogueNode(
+                    options,
+                    save(MemberFolder.newId(), enrolment.get().roster()),
+                    enrolment.get().password(),
+                    Optional.empty());
         } else if (saved.isPresent() && !saved.get().isSingle()) {
             node = new CatalogueNode(options, saved.get(), password, Optional.empty());
         } else {
@@ -55,12 +59,19 @@ public final class CatalogueNodeStart {
     }
 
     /** The data of a single member may have been recovered or restored since its last start, so learners begin anew. */
-    private MemberFolder.Saved beginGeneration(SinglePrimary primary, Optional<MemberFolder.Saved> saved) throws IOException {
-        Roster.Generation last = saved.map(found -> found.roster().generation()).orElse(new Roster.Generation(0, 0, List.of()));
+    private MemberFolder.Saved beginGeneration(SinglePrimary primary, Optional<MemberFolder.Saved> saved)
+            throws IOException {
+        Roster.Generation last =
+                saved.map(found -> found.roster().generation()).orElse(new Roster.Generation(0, 0, List.of()));
         String id = MemberFolder.newId();
         try {
-            return save(id, Roster.single(
-                    options.member(id), primary.address().timeline(), Math.max(last.number() + 1, System.currentTimeMillis()), last.replaces()));
+            return save(
+                    id,
+                    Roster.single(
+                            options.member(id),
+                            primary.address().timeline(),
+                            Math.max(last.number() + 1, System.currentTimeMillis()),
+                            last.replaces()));
         } catch (SQLException e) {
             throw new IOException("cannot ask PostgreSQL for its timeline: " + FailureMessage.of(e), e);
         }

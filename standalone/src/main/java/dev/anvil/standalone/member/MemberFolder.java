@@ -1,18 +1,19 @@
 package dev.anvil.standalone.member;
 
-import java.nio.file.Files;
-import java.security.SecureRandom;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.nio.file.NoSuchFileException;
-import java.io.IOException;
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.model.DurableFile;
-import tools.jackson.core.JacksonException;
-import dev.anvil.failover.raft.RosterJson;
-import dev.anvil.failover.Roster;
-import java.util.HexFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.failover.Roster;
+import dev.anvil.failover.raft.RosterJson;
+import dev.anvil.model.DurableFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+
 /** The folder {@code postgres/member}, with the id of this node, the last roster that it knew, and its log of Raft. */
 public final class MemberFolder {
     private static final int ID_BYTES = 8;
@@ -52,7 +53,8 @@ public final class MemberFolder {
 
     /** Never replaces a roster by an older one. */
     synchronized void write(String id, Roster roster) throws IOException {
-        if (read().filter(saved -> saved.id().equals(id) && saved.roster().supersedes(roster)).isEmpty()) {
+        if (read().filter(saved -> saved.id().equals(id) && saved.roster().supersedes(roster))
+                .isEmpty()) {
             DurableFile.syncName(Files.createDirectories(root));
             DurableFile.write(file, RosterJson.write(new Saved(id, roster)));
         }

@@ -1,18 +1,19 @@
 package dev.anvil.standalone.member;
 
-import java.nio.file.Files;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import java.util.Optional;
-import java.nio.file.Path;
 import dev.anvil.failover.CatalogueMember;
-import java.nio.file.FileStore;
-import dev.anvil.failover.ServerPhase;
-import tools.jackson.databind.node.ArrayNode;
 import dev.anvil.failover.Failover;
-import java.io.IOException;
 import dev.anvil.failover.MemberStatus;
 import dev.anvil.failover.Roster;
+import dev.anvil.failover.ServerPhase;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 /** The value of {@code anvil.location}, from which the metadata services learn where the members are. */
 final class MemberLocation {
     /** Each change of the value makes all sessions read the settings. */
@@ -51,7 +52,10 @@ final class MemberLocation {
                         .put("address", node.address())
                         .put("learner", !roster.isMember(node.id()))
                         .put("leaving", roster.isLeaving(node.id()))
-                        .put("copying", status.filter(found -> found.phase() == ServerPhase.COPYING).isPresent())
+                        .put(
+                                "copying",
+                                status.filter(found -> found.phase() == ServerPhase.COPYING)
+                                        .isPresent())
                         .put("failure", status.map(MemberStatus::failure).orElse("it does not answer"));
             }
         }

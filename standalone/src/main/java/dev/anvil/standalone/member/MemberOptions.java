@@ -1,14 +1,15 @@
 package dev.anvil.standalone.member;
 
-import dev.anvil.runtime.channel.ServiceChannelFactory;
-import java.util.Map;
-import dev.anvil.failover.CatalogueMember;
-import java.io.IOException;
 import dev.anvil.cli.instance.DataFolder;
-import java.util.stream.Collectors;
+import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Roster;
-import java.util.List;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.standalone.setting.PersistedStartOptions;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 /**
  * What a member must know about its instance.
  *
@@ -38,7 +39,9 @@ public record MemberOptions(
                 .distinct()
                 .collect(Collectors.joining(","));
         if (roster.hasFailover()) {
-            PersistedStartOptions.read(folder).with(PersistedStartOptions.CATALOGUE, others).write(folder);
+            PersistedStartOptions.read(folder)
+                    .with(PersistedStartOptions.CATALOGUE, others)
+                    .write(folder);
         }
     }
 

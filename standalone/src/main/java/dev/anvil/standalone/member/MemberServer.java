@@ -1,33 +1,34 @@
 package dev.anvil.standalone.member;
 
-import java.time.Duration;
-import dev.anvil.failover.FailoverStep;
-import org.slf4j.LoggerFactory;
-import dev.anvil.model.DurableFile;
-import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
-import java.nio.file.Files;
-import dev.anvil.standalone.postgres.PostgresTools;
-import java.util.Optional;
-import java.sql.SQLException;
-import java.nio.file.Path;
 import dev.anvil.failover.CatalogueMember;
-import java.util.function.BooleanSupplier;
-import dev.anvil.standalone.standby.LocalServer;
-import org.slf4j.Logger;
-import org.springframework.util.FileSystemUtils;
-import dev.anvil.failover.Roster;
-import java.util.Map;
+import dev.anvil.failover.FailoverStep;
 import dev.anvil.failover.LogPosition;
-import java.time.Instant;
-import dev.anvil.standalone.postgres.PostgresFolder;
-import org.jspecify.annotations.Nullable;
-import dev.anvil.standalone.postgres.MemberPostgres;
-import dev.anvil.standalone.postgres.StandbySettings;
-import java.util.Objects;
-import dev.anvil.standalone.standby.BaseBackup;
+import dev.anvil.failover.Roster;
+import dev.anvil.model.DurableFile;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.postgres.MemberPostgres;
+import dev.anvil.standalone.postgres.PostgresFolder;
+import dev.anvil.standalone.postgres.PostgresTools;
+import dev.anvil.standalone.postgres.StandbySettings;
+import dev.anvil.standalone.standby.BaseBackup;
+import dev.anvil.standalone.standby.LocalServer;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.FileSystemUtils;
+
 /** Takes the steps that concern the PostgreSQL server of this node. One thread does so, unless a method says more. */
 final class MemberServer {
     private static final Logger LOG = LoggerFactory.getLogger(MemberServer.class);
@@ -64,7 +65,8 @@ final class MemberServer {
     private long probedNanos = System.nanoTime();
     private List<String> slots = List.of();
 
-    MemberServer(PostgresFolder folder, Map<String, String> environment, String password, Optional<SinglePrimary> single)
+    MemberServer(
+            PostgresFolder folder, Map<String, String> environment, String password, Optional<SinglePrimary> single)
             throws IOException, InterruptedException {
         this.folder = folder;
         this.tools = PostgresTools.of(folder, environment).forStandby(folder, password);
@@ -141,12 +143,19 @@ final class MemberServer {
     }
 
     /** Returns whether the standby makes progress. The primary writes to its log every few seconds. */
-    boolean follow(String id, boolean confirms, int upstreamPort) throws IOException, SQLException, InterruptedException {
-        configure(ofStandby(DISCONNECTED + """
+    boolean follow(String id, boolean confirms, int upstreamPort)
+            throws IOException, SQLException, InterruptedException {
+        configure(ofStandby(DISCONNECTED
+                + """
                 primary_conninfo = 'host=%s port=%d user=%s sslmode=disable application_name=%s'
                 primary_slot_name = '%s'
                 wal_retrieve_retry_interval = 200ms
-                """.formatted(EmbeddedPostgres.LOCALHOST, upstreamPort, EmbeddedPostgres.USER, confirms ? CONFIRMING : "learner", MemberSession.slot(id))));
+                """.formatted(
+                                EmbeddedPostgres.LOCALHOST,
+                                upstreamPort,
+                                EmbeddedPostgres.USER,
+                                confirms ? CONFIRMING : "learner",
+                                MemberSession.slot(id))));
         long before = replayed;
         replayed = session().replayed();
         return replayed > before;
@@ -167,17 +176,21 @@ final class MemberServer {
         return TimelineFiles.of(folder).forks(timeline);
     }
 
-    Progress supervise(FailoverStep.Supervise step, String location) throws IOException, SQLException, InterruptedException {
+    Progress supervise(FailoverStep.Supervise step, String location)
+            throws IOException, SQLException, InterruptedException {
         StandbySettings before = settings;
         if (single.isEmpty()) {
             String names = session().synchronousNames();
             if (!names.equals(quorumOf(1)) && !names.equals(quorumOf(2))) {
-                throw new IOException("synchronous_standby_names is overridden in " + folder.data() + ": remove your value");
+                throw new IOException(
+                        "synchronous_standby_names is overridden in " + folder.data() + ": remove your value");
             }
             configure(new StandbySettings(quorumOf(step.confirmations()), location, false, DISCONNECTED));
         }
         List<String> standbys = standbysOf(step.roster());
-        if (!settings.equals(before) || System.nanoTime() - probedNanos > PROBE_INTERVAL.toNanos() || !standbys.equals(slots)) {
+        if (!settings.equals(before)
+                || System.nanoTime() - probedNanos > PROBE_INTERVAL.toNanos()
+                || !standbys.equals(slots)) {
             session().keepLogFor(standbys);
             slots = standbys;
             if (!standbys.isEmpty()) {
@@ -189,7 +202,10 @@ final class MemberServer {
     }
 
     private static List<String> standbysOf(Roster roster) {
-        return roster.listed().stream().map(CatalogueMember::id).filter(id -> !roster.isPrimary(id)).toList();
+        return roster.listed().stream()
+                .map(CatalogueMember::id)
+                .filter(id -> !roster.isPrimary(id))
+                .toList();
     }
 
     void checkpoint() throws SQLException {

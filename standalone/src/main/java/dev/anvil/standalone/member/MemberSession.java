@@ -1,14 +1,15 @@
 package dev.anvil.standalone.member;
 
-import java.util.Map;
+import dev.anvil.standalone.standby.LocalServer;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import dev.anvil.standalone.standby.LocalServer;
-import java.util.stream.Collectors;
 import java.util.List;
-import java.sql.Connection;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
 /** The statements with which a member controls its server. None of them commits, so none waits for a standby. */
 final class MemberSession implements AutoCloseable {
     private static final String SLOT_PREFIX = "member_";
@@ -64,11 +65,9 @@ final class MemberSession implements AutoCloseable {
         jdbc.sql("""
                 select slot_name, flush_lsn - '0/0'
                 from pg_stat_replication join pg_replication_slots on active_pid = pid
-                where starts_with(slot_name, ?) and state = 'streaming' and flush_lsn is not null""")
-                .param(SLOT_PREFIX)
-                .query(row -> {
-                    flushed.put(row.getString(1).substring(SLOT_PREFIX.length()), row.getLong(2));
-                });
+                where starts_with(slot_name, ?) and state = 'streaming' and flush_lsn is not null""").param(SLOT_PREFIX).query(row -> {
+            flushed.put(row.getString(1).substring(SLOT_PREFIX.length()), row.getLong(2));
+        });
         return flushed;
     }
 
@@ -97,7 +96,9 @@ final class MemberSession implements AutoCloseable {
     }
 
     private long position(String expression) {
-        return jdbc.sql("select (" + expression + " - '0/0')::bigint").query(Long.class).single();
+        return jdbc.sql("select (" + expression + " - '0/0')::bigint")
+                .query(Long.class)
+                .single();
     }
 
     private void execute(String query, Object... parameters) {

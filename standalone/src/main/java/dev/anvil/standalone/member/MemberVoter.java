@@ -1,14 +1,15 @@
 package dev.anvil.standalone.member;
 
+import dev.anvil.failover.Failover;
+import dev.anvil.failover.Roster;
+import dev.anvil.failover.raft.RaftNetwork;
+import dev.anvil.failover.raft.RaftRegister;
 import dev.anvil.standalone.member.rpc.FailoverClient;
 import java.io.Closeable;
-import org.jspecify.annotations.Nullable;
-import dev.anvil.failover.raft.RaftNetwork;
-import dev.anvil.failover.Failover;
 import java.io.IOException;
-import dev.anvil.failover.raft.RaftRegister;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
-import dev.anvil.failover.Roster;
+
 /** Runs Raft while this node is one of several members, so that other nodes do not pay for it. Thread-safe. */
 final class MemberVoter implements Closeable {
     private final MemberFolder folder;

@@ -1,19 +1,20 @@
 package dev.anvil.standalone.member;
 
-import java.time.Duration;
-import dev.anvil.standalone.member.rpc.TunnelRequest;
-import dev.anvil.standalone.member.tunnel.Tunnels;
-import java.util.function.Supplier;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import dev.anvil.standalone.member.tunnel.SocketPipe;
+import dev.anvil.failover.Failover;
 import dev.anvil.failover.Roster;
 import dev.anvil.standalone.member.rpc.FailoverClient;
-import java.util.function.IntSupplier;
+import dev.anvil.standalone.member.rpc.TunnelRequest;
 import dev.anvil.standalone.member.tunnel.Pipe;
-import java.util.concurrent.locks.LockSupport;
-import dev.anvil.failover.Failover;
+import dev.anvil.standalone.member.tunnel.SocketPipe;
+import dev.anvil.standalone.member.tunnel.Tunnels;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
 /**
  * All connections to the primary. PostgreSQL listens on 127.0.0.1 only, so they pass through the processes of Anvil,
  * which can therefore cut off a former primary without its help:
@@ -105,16 +106,25 @@ final class PrimaryConnections {
             serveSession(ofOtherNodes, caller, request.caller(), term);
         } else if (request.purpose() == TunnelRequest.Purpose.SESSION) {
             failover.route()
-                    .filter(route -> route.term() == term && !route.via().id().equals(failover.self().id()))
-                    .ifPresent(route -> forwardTo(route, TunnelRequest.Purpose.FORWARDED_SESSION, ofOtherNodes, caller, connected));
+                    .filter(route -> route.term() == term
+                            && !route.via().id().equals(failover.self().id()))
+                    .ifPresent(route ->
+                            forwardTo(route, TunnelRequest.Purpose.FORWARDED_SESSION, ofOtherNodes, caller, connected));
         }
     }
 
-    private void forwardTo(Failover.Route route, TunnelRequest.Purpose purpose, Tunnels tunnels, Pipe client, BooleanSupplier permitted) {
+    private void forwardTo(
+            Failover.Route route,
+            TunnelRequest.Purpose purpose,
+            Tunnels tunnels,
+            Pipe client,
+            BooleanSupplier permitted) {
         Failover failover = current.get();
         tunnels.forward(
                 client,
-                nodes.connect(route.via().address(), new TunnelRequest(purpose, failover.self().id(), route.term())),
+                nodes.connect(
+                        route.via().address(),
+                        new TunnelRequest(purpose, failover.self().id(), route.term())),
                 () -> failover.isConnected(route.via().id(), route.term()) && permitted.getAsBoolean());
         onChange.run();
     }
@@ -125,7 +135,9 @@ final class PrimaryConnections {
         tunnels.forward(
                 client,
                 SocketPipe.connect(serverPort.getAsInt()),
-                () -> failover.keepsSessions(term) && failover.isConnected(caller, term) && (expectsPrimary() || failover.serves()),
+                () -> failover.keepsSessions(term)
+                        && failover.isConnected(caller, term)
+                        && (expectsPrimary() || failover.serves()),
                 () -> awaitLease(failover, term));
     }
 

@@ -1,7 +1,8 @@
 package dev.anvil.standalone.member;
 
-import java.io.IOException;
 import dev.anvil.standalone.standby.LocalServer;
+import java.io.IOException;
+
 /** The server of a cluster with fewer than three nodes, which has its standbys on the drives. */
 public interface SinglePrimary {
     LocalServer address();

@@ -1,14 +1,14 @@
 package dev.anvil.standalone.member;
 
+import dev.anvil.failover.LogPosition;
+import dev.anvil.model.DurableFile;
+import dev.anvil.standalone.postgres.PostgresFolder;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import dev.anvil.failover.LogPosition;
-import dev.anvil.standalone.postgres.PostgresFolder;
-import java.util.stream.Stream;
-import java.io.IOException;
-import dev.anvil.model.DurableFile;
-import java.util.List;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
 import org.postgresql.replication.LogSequenceNumber;
 
 /**
@@ -61,7 +61,9 @@ record TimelineFiles(Path folder) {
                 .map(line -> line.split("\t", -1))
                 .filter(fields -> fields.length > 1)
                 .limit(MAX_FORKS)
-                .map(fields -> new LogPosition(Integer.parseInt(fields[0]), LogSequenceNumber.valueOf(fields[1]).asLong()))
+                .map(fields -> new LogPosition(
+                        Integer.parseInt(fields[0]),
+                        LogSequenceNumber.valueOf(fields[1]).asLong()))
                 .toList();
     }
 

@@ -1,9 +1,10 @@
 package dev.anvil.standalone.member;
 
-import java.util.concurrent.TimeUnit;
 import dev.anvil.runtime.background.BackgroundTask;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
 /** Repeats work after a pause, or as soon as something has changed. */
 final class WakeableLoop implements AutoCloseable {
     private final Semaphore changes = new Semaphore(0);

@@ -1,29 +1,29 @@
 package dev.anvil.standalone.node;
 
-import io.grpc.ServerCall;
-import dev.anvil.runtime.credential.CredentialServerInterceptor;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import dev.anvil.runtime.credential.ClientFacingGrpcServices;
-import dev.anvil.runtime.ServiceRuntimeAutoConfiguration;
-import io.grpc.ServerInterceptors;
-import io.grpc.BindableService;
-import io.grpc.ServerMethodDefinition;
 import com.google.protobuf.Empty;
-import io.grpc.protobuf.ProtoUtils;
-import io.grpc.Status;
-import io.grpc.HandlerRegistry;
+import dev.anvil.runtime.ServiceRuntimeAutoConfiguration;
+import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.CredentialServerInterceptor;
 import dev.anvil.runtime.port.CredentialCheckingNegotiator;
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
+import io.grpc.BindableService;
+import io.grpc.HandlerRegistry;
 import io.grpc.InsecureServerCredentials;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
+import io.grpc.ServerCall;
 import io.grpc.ServerCredentials;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 import io.grpc.TlsServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.ProtoUtils;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the drives and the catalogue of this node to other nodes, on one port. */
@@ -97,7 +96,8 @@ public final class InterNodeGrpcServer implements AutoCloseable {
         return builder.executor(Thread::startVirtualThread)
                 .fallbackHandlerRegistry(new HandlerRegistry() {
                     @Override
-                    public @Nullable ServerMethodDefinition<?, ?> lookupMethod(String name, @Nullable String authority) {
+                    public @Nullable ServerMethodDefinition<?, ?> lookupMethod(
+                            String name, @Nullable String authority) {
                         return complete || methods.containsKey(name) ? methods.get(name) : starting(name);
                     }
                 })
@@ -108,7 +108,10 @@ public final class InterNodeGrpcServer implements AutoCloseable {
     private static ServerMethodDefinition<Empty, Empty> starting(String method) {
         MethodDescriptor.Marshaller<Empty> unused = ProtoUtils.marshaller(Empty.getDefaultInstance());
         return ServerMethodDefinition.create(
-                MethodDescriptor.newBuilder(unused, unused).setType(MethodDescriptor.MethodType.UNKNOWN).setFullMethodName(method).build(),
+                MethodDescriptor.newBuilder(unused, unused)
+                        .setType(MethodDescriptor.MethodType.UNKNOWN)
+                        .setFullMethodName(method)
+                        .build(),
                 (call, _) -> {
                     call.close(Status.UNAVAILABLE.withDescription("the node is starting"), new Metadata());
                     return new ServerCall.Listener<>() {};

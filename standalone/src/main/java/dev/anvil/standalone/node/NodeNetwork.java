@@ -1,17 +1,18 @@
 package dev.anvil.standalone.node;
 
-import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
-import java.util.Optional;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.tls.ClusterTls;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpSettings;
-import dev.anvil.runtime.tls.ClusterTls;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
-import dev.anvil.runtime.setting.HostPort;
-import java.io.IOException;
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import java.util.Optional;
+
 /**
  * The connections of this process with other nodes. They exist before the services, because the databases need them.
  *
@@ -19,7 +20,10 @@ import dev.anvil.runtime.credential.ClusterSecretProof;
  * @param tls the certificates for connections to other nodes, if they use TLS
  */
 public record NodeNetwork(
-        InProcessServerRegistry local, Optional<ClusterTls> tls, ServiceChannelFactory channels, InterNodeGrpcServer server) {
+        InProcessServerRegistry local,
+        Optional<ClusterTls> tls,
+        ServiceChannelFactory channels,
+        InterNodeGrpcServer server) {
     /** Does not open a port yet. */
     public static NodeNetwork of(UpSettings settings, Secrets secrets) {
         ClusterSecret secret = ClusterSecret.of(secrets.cluster());
@@ -27,7 +31,8 @@ public record NodeNetwork(
                 .or(() -> settings.network().map(_ -> ClusterCertificates.issue(secret, Instant.now())));
         ClusterSecretProof credential = new ClusterSecretProof(secret, InstantSource.system());
         InProcessServerRegistry local = new InProcessServerRegistry();
-        return new NodeNetwork(local, tls, new ServiceChannelFactory(credential, local, tls), new InterNodeGrpcServer(credential));
+        return new NodeNetwork(
+                local, tls, new ServiceChannelFactory(credential, local, tls), new InterNodeGrpcServer(credential));
     }
 
     /** In a network, other nodes call the services of this one through a single port. */

@@ -1,12 +1,13 @@
 package dev.anvil.standalone.postgres;
 
-import java.nio.file.Files;
 import dev.anvil.model.DurableFile;
-import java.util.Optional;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.springframework.util.FileSystemUtils;
-import java.io.IOException;
+
 /**
  * One run of the server of a member of the catalogue. It always starts as a standby, and does not restart after a
  * crash, because a former primary would show commits that no standby has confirmed.
@@ -21,7 +22,8 @@ public final class MemberPostgres {
     private final ProcessHandle process;
 
     /** Returns when the server accepts connections. It may not have replayed its whole log by then. */
-    public MemberPostgres(PostgresTools tools, int port, StandbySettings standbys) throws IOException, InterruptedException {
+    public MemberPostgres(PostgresTools tools, int port, StandbySettings standbys)
+            throws IOException, InterruptedException {
         this.tools = tools;
         PostgresFolder folder = tools.folder();
         EmbeddedPostgres.requireVersion(folder);
@@ -57,7 +59,16 @@ public final class MemberPostgres {
     public void stop(Duration limit) throws IOException, InterruptedException {
         try {
             if (tools.folder().process().isPresent()) {
-                tools.run(limit, "", "pg_ctl", "stop", "-m", "fast", "--no-wait", "-D", tools.folder().data().toString());
+                tools.run(
+                        limit,
+                        "",
+                        "pg_ctl",
+                        "stop",
+                        "-m",
+                        "fast",
+                        "--no-wait",
+                        "-D",
+                        tools.folder().data().toString());
                 boolean _ = PostgresTools.awaitEnd(process, limit);
             }
         } finally {
@@ -71,7 +82,8 @@ public final class MemberPostgres {
         if (server.isPresent()) {
             PostgresTools.kill(server.get());
             if (!PostgresTools.awaitEnd(server.get(), KILL_TIMEOUT)) {
-                throw new IOException("PostgreSQL does not stop: process " + server.get().pid());
+                throw new IOException(
+                        "PostgreSQL does not stop: process " + server.get().pid());
             }
         }
         Files.deleteIfExists(folder.processFile());

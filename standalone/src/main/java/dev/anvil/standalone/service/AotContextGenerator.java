@@ -1,9 +1,9 @@
 package dev.anvil.standalone.service;
 
-import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.console.ConsoleApplication;
 import dev.anvil.console.session.OneTimeSignInLink;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.Secrets;
@@ -71,8 +71,12 @@ final class AotContextGenerator extends ContextAotProcessor {
         UpSettings settings = UpSettings.read(new UpOptions(), Map.of());
         Secrets secrets = new Secrets("unused", "unused", "unused-cluster-secret", "unused", "");
         ServiceEnvironmentVariables variables = new ServiceEnvironmentVariables(settings, secrets);
-        ServiceLauncher services =
-                new ServiceLauncher(variables, settings, NodeNetwork.of(settings, secrets), new CompletableFuture<>(), new StartupProgress(System.out));
+        ServiceLauncher services = new ServiceLauncher(
+                variables,
+                settings,
+                NodeNetwork.of(settings, secrets),
+                new CompletableFuture<>(),
+                new StartupProgress(System.out));
         DatabaseUrls databases = new DatabaseUrls("postgres://unused", "postgres://unused");
         List<HostPort> unused = List.of(new HostPort(ServiceEnvironmentVariables.LOOPBACK, 1));
         RequiredServiceAddresses addresses = new RequiredServiceAddresses(unused, unused, "");

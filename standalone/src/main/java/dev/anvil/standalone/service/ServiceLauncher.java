@@ -1,7 +1,5 @@
 package dev.anvil.standalone.service;
 
-import dev.anvil.standalone.node.NodeNetwork;
-import dev.anvil.metadata.database.PrimaryWait;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.gateway.GatewayApplication;
 import dev.anvil.gateway.grpc.NodeInviter;
@@ -13,12 +11,11 @@ import dev.anvil.membership.MembershipApplication;
 import dev.anvil.membership.peer.KeyDerivedNodeId;
 import dev.anvil.metadata.MetadataApplication;
 import dev.anvil.metadata.database.MovedDatabaseUrls;
+import dev.anvil.metadata.database.PrimaryWait;
 import dev.anvil.metadata.peer.MembershipRegistration;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
-import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -35,8 +32,8 @@ import dev.anvil.standalone.meter.CombinedMetricsRegistry;
 import dev.anvil.standalone.meter.ConsoleMetrics;
 import dev.anvil.standalone.meter.MetricSource;
 import dev.anvil.standalone.meter.ServiceLabelMeterFilter;
-import dev.anvil.standalone.node.ClusterCertificates;
 import dev.anvil.standalone.node.InterNodeGrpcServer;
+import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.AuditLogClient;
 import dev.anvil.standalone.setting.Secrets;
@@ -44,10 +41,7 @@ import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
 import dev.anvil.storage.StorageNodeApplication;
 import io.grpc.BindableService;
-import io.grpc.netty.NettyServerBuilder;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.io.IOException;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -65,12 +59,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.boot.grpc.server.autoconfigure.GrpcServerExecutorProvider;
 import org.springframework.context.ApplicationListener;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.core.ResolvableType;
-import org.springframework.grpc.server.ServerBuilderCustomizer;
 import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 
 /**
@@ -122,10 +112,10 @@ public final class ServiceLauncher implements AutoCloseable {
         this.settings = settings;
         this.progress = progress;
         this.invitations = new Invitations(settings.folder());
-this.local = network.local();
-this.tls = network.tls();
-this.channels = network.channels();
-this.nodeServer = network.server();
+        this.local = network.local();
+        this.tls = network.tls();
+        this.channels = network.channels();
+        this.nodeServer = network.server();
     }
 
     public static ServiceLauncher start(
@@ -134,8 +124,8 @@ this.nodeServer = network.server();
             NodeNetwork network,
             CompletableFuture<InstanceDatabases> databases,
             StartupProgress progress) {
-        ServiceLauncher services =
-                new ServiceLauncher(new ServiceEnvironmentVariables(settings, secrets), settings, network, databases, progress);
+        ServiceLauncher services = new ServiceLauncher(
+                new ServiceEnvironmentVariables(settings, secrets), settings, network, databases, progress);
         try (ExecutorService executor = Executors.newFixedThreadPool(STOP_ORDER.size())) {
             services.startAll(executor);
             services.nodeServer.markComplete();
@@ -220,7 +210,7 @@ this.nodeServer = network.server();
         }
         if (name.equals(METADATA)) {
             RunningService.register(context, "movedDatabases", MovedDatabaseUrls.class, () -> databases.join()::of);
-RunningService.register(context, "primaryWait", PrimaryWait.class, () -> databases.join()::awaitPrimary);
+            RunningService.register(context, "primaryWait", PrimaryWait.class, () -> databases.join()::awaitPrimary);
         }
         settings.nodeAddress().ifPresent(address -> registerNetwork(name, context, address));
         if (roleOf(name) == settings.roles().managementService()) {
@@ -251,7 +241,8 @@ RunningService.register(context, "primaryWait", PrimaryWait.class, () -> databas
                         context,
                         "nodePort",
                         InterNodeRelayTarget.class,
-                        () -> new InterNodeRelayTarget(tls.orElseThrow(), nodeServer::localAddress, nodeServer::releaseGatewayPort));
+                        () -> new InterNodeRelayTarget(
+                                tls.orElseThrow(), nodeServer::localAddress, nodeServer::releaseGatewayPort));
             }
             RunningService.register(context, "joinService", BindableService.class, this::joinService);
             if (settings.invitesFromConsole()) {

@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param membership the addresses of membership, if this node does not run it
  * @param catalogue the addresses of nodes that share the included PostgreSQL with this one
  */
-public record LocalAndRemoteServices(Set<ServiceRole> running, List<HostPort> metadata, List<HostPort> membership, List<HostPort> catalogue) {
+public record LocalAndRemoteServices(
+        Set<ServiceRole> running, List<HostPort> metadata, List<HostPort> membership, List<HostPort> catalogue) {
     public LocalAndRemoteServices {
         running = Set.copyOf(running);
         metadata = List.copyOf(metadata);
         membership = List.copyOf(membership);
-catalogue = List.copyOf(catalogue);
+        catalogue = List.copyOf(catalogue);
     }
 
     static LocalAndRemoteServices read(@Nullable String option, Map<String, String> environment) {
@@ -35,7 +36,9 @@ catalogue = List.copyOf(catalogue);
                 running,
                 addresses("METADATA_ADDRS", usesMetadata, running.contains(ServiceRole.METADATA), environment),
                 addresses("MEMBERSHIP_ADDRS", usesMembership, running.contains(ServiceRole.MEMBERSHIP), environment),
-HostPort.parseList(PersistedStartOptions.CATALOGUE, environment.getOrDefault(PersistedStartOptions.CATALOGUE, "")));
+                HostPort.parseList(
+                        PersistedStartOptions.CATALOGUE,
+                        environment.getOrDefault(PersistedStartOptions.CATALOGUE, "")));
     }
 
     private static List<HostPort> addresses(

@@ -1,8 +1,8 @@
 package dev.anvil.standalone.standby;
 
-import dev.anvil.standalone.postgres.PostgresBinaries;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.postgres.PostgresBinaries;
 import dev.anvil.standalone.setting.PortCheck;
 import java.io.IOException;
 import java.sql.Connection;

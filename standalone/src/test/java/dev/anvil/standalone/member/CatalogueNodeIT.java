@@ -1,36 +1,38 @@
 package dev.anvil.standalone.member;
 
-import static org.awaitility.Awaitility.await;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.sql.Connection;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import dev.anvil.runtime.membership.NodeState;
-import dev.anvil.testkit.RunsIn;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Comparator;
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Timeout;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.sql.Statement;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Files;
-import dev.anvil.runtime.background.BackgroundTask;
-import java.util.ArrayList;
-import dev.anvil.standalone.postgres.PostgresTools;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import java.util.UUID;
-import dev.anvil.failover.Roster;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
 import dev.anvil.failover.CatalogueMember;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.List;
-import java.sql.SQLException;
-import org.springframework.util.FileSystemUtils;
+import dev.anvil.failover.Roster;
+import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.standalone.postgres.PostgresTools;
 import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
+
 /** Real servers and real Raft in one process, while a client on each node writes. */
 @RunsIn(Level.DATABASES)
 @Timeout(600)
@@ -58,7 +60,8 @@ class CatalogueNodeIT {
             awaitHealth();
             writers.forEach(BackgroundTask::stop);
             await().ignoreExceptions()
-                    .untilAsserted(() -> assertThat(acknowledged).isSubsetOf(primary().sql("select id from written")));
+                    .untilAsserted(
+                            () -> assertThat(acknowledged).isSubsetOf(primary().sql("select id from written")));
         } finally {
             writers.forEach(BackgroundTask::stop);
             for (TestNode node : nodes) {
@@ -89,12 +92,14 @@ class CatalogueNodeIT {
     @Test
     void aMinorityRefusesAndAnyTwoMembersStart() throws Exception {
         TestNode primary = primary();
-        List<TestNode> standbys = nodes.stream().filter(node -> !node.equals(primary)).toList();
+        List<TestNode> standbys =
+                nodes.stream().filter(node -> !node.equals(primary)).toList();
         standbys.getFirst().close();
         awaitWrites();
         standbys.getLast().close();
-        await().atMost(LIMIT).untilAsserted(() -> assertThatThrownBy(primary.node()::awaitPrimary)
-                .hasMessage("this node reaches 1 of the 3 nodes with the catalogue, and needs 2"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThatThrownBy(primary.node()::awaitPrimary)
+                        .hasMessage("this node reaches 1 of the 3 nodes with the catalogue, and needs 2"));
         primary.close();
 
         for (TestNode standby : standbys) {
@@ -149,7 +154,10 @@ class CatalogueNodeIT {
     }
 
     private Roster roster() {
-        return nodes.stream().map(node -> node.node().roster()).max(Comparator.comparingLong(Roster::version)).orElseThrow();
+        return nodes.stream()
+                .map(node -> node.node().roster())
+                .max(Comparator.comparingLong(Roster::version))
+                .orElseThrow();
     }
 
     private static List<String> addresses(Roster roster) {
@@ -157,8 +165,14 @@ class CatalogueNodeIT {
     }
 
     private TestNode primary() {
-        String address = await().atMost(LIMIT).until(() -> roster().primary(), Optional::isPresent).orElseThrow().address();
-        return nodes.stream().filter(node -> node.address.toString().equals(address)).findFirst().orElseThrow();
+        String address = await().atMost(LIMIT)
+                .until(() -> roster().primary(), Optional::isPresent)
+                .orElseThrow()
+                .address();
+        return nodes.stream()
+                .filter(node -> node.address.toString().equals(address))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void awaitWrites() {
@@ -168,7 +182,12 @@ class CatalogueNodeIT {
 
     private void awaitHealth() {
         awaitWrites();
-        await().atMost(LIMIT).ignoreExceptions().until(() ->
-                primary().sql("show synchronous_standby_names").getFirst().startsWith("ANY 2") && roster().listed().size() == Roster.SIZE);
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .until(() -> primary()
+                                .sql("show synchronous_standby_names")
+                                .getFirst()
+                                .startsWith("ANY 2")
+                        && roster().listed().size() == Roster.SIZE);
     }
 }

@@ -1,43 +1,43 @@
 package dev.anvil.standalone.member;
 
-import dev.anvil.runtime.membership.NodeRole;
-import java.sql.Connection;
-import java.time.Instant;
-import io.grpc.Server;
-import dev.anvil.standalone.output.StartupProgress;
-import java.sql.DriverManager;
-import dev.anvil.standalone.member.rpc.FailoverGrpcService;
-import io.grpc.netty.NettyServerBuilder;
-import java.util.Deque;
-import dev.anvil.runtime.channel.ServiceChannelFactory;
-import dev.anvil.runtime.membership.NodeState;
-import java.util.concurrent.TimeUnit;
-import java.io.IOException;
-import java.nio.file.Path;
-import dev.anvil.standalone.postgres.PostgresFolder;
-import java.time.InstantSource;
-import java.sql.Statement;
-import java.nio.file.Files;
-import dev.anvil.runtime.setting.PostgresUrl;
-import java.util.ArrayList;
-import dev.anvil.runtime.membership.NodeView;
-import java.util.Optional;
+import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.model.NodeId;
+import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.setting.PostgresUrl;
+import dev.anvil.standalone.member.rpc.FailoverGrpcService;
+import dev.anvil.standalone.output.StartupProgress;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.standby.LocalServer;
 import dev.anvil.testkit.FreePorts;
-import dev.anvil.cli.instance.DataFolder;
-import java.util.ArrayDeque;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import dev.anvil.runtime.credential.ClusterSecretProof;
-import dev.anvil.standalone.postgres.EmbeddedPostgres;
-import dev.anvil.runtime.setting.HostPort;
-import java.sql.SQLException;
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
+import java.io.IOException;
 import java.net.InetSocketAddress;
-import dev.anvil.runtime.membership.ClusterView;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A node with PostgreSQL, Raft and its port for other nodes, but without the services. */
 final class TestNode implements AutoCloseable {
@@ -78,7 +78,8 @@ final class TestNode implements AutoCloseable {
                 new ServiceChannelFactory(PROOF, new InProcessServerRegistry(), Optional.empty()));
         node = new CatalogueNodeStart(options, service).start(PASSWORD, this::startSingle);
         started.push(node());
-        node().watch(() -> ClusterView.of(1, false, cluster.stream().map(TestNode::view).toList()));
+        node().watch(() ->
+                ClusterView.of(1, false, cluster.stream().map(TestNode::view).toList()));
         return this;
     }
 

@@ -74,7 +74,7 @@ class LayersTest {
                 "dev.anvil.erasure..",
                 "dev.anvil.checksum..",
                 "dev.anvil.placement..",
-"dev.anvil.failover"
+                "dev.anvil.failover"
             })
     void baseLibrariesUseNoFramework(String library) {
         classes()

@@ -61,8 +61,18 @@ enum Module {
     /** Returns whether the module may use the contracts at all. Another rule restricts the packages. */
     boolean mayUseContracts() {
         return switch (this) {
-            case MODEL, NATIVECODE, ERASURE, CHECKSUM, PLACEMENT, FAILOVER, LIBP2P, POLICY, S3, SIGNATURE, SELECT, COPIER ->
-                false;
+            case MODEL,
+                    NATIVECODE,
+                    ERASURE,
+                    CHECKSUM,
+                    PLACEMENT,
+                    FAILOVER,
+                    LIBP2P,
+                    POLICY,
+                    S3,
+                    SIGNATURE,
+                    SELECT,
+                    COPIER -> false;
             case RUNTIME,
                     BLOB,
                     CATALOGUE,

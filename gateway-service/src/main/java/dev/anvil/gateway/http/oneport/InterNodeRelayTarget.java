@@ -12,4 +12,5 @@ import java.util.function.Supplier;
  * @param server the local address of the server for other nodes; empty until it has started
  * @param releasePort stops the server that has answered other nodes on the shared port until the gateway starts
  */
-public record InterNodeRelayTarget(ClusterTls tls, Supplier<Optional<InetSocketAddress>> server, Runnable releasePort) {}
+public record InterNodeRelayTarget(
+        ClusterTls tls, Supplier<Optional<InetSocketAddress>> server, Runnable releasePort) {}

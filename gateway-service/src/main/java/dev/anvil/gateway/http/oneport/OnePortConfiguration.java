@@ -132,7 +132,14 @@ class OnePortConfiguration {
     }
 
     @Bean
-    GrpcServerLifecycle grpcServerLifecycle(NettyGrpcServerFactory factory, ApplicationEventPublisher publisher, ObjectProvider<InterNodeRelayTarget> nodePort) {
-        return new OnePortGrpcServerLifecycle(factory, SHUTDOWN_GRACE_PERIOD, publisher, () -> nodePort.ifAvailable(port -> port.releasePort().run()));
+    GrpcServerLifecycle grpcServerLifecycle(
+            NettyGrpcServerFactory factory,
+            ApplicationEventPublisher publisher,
+            ObjectProvider<InterNodeRelayTarget> nodePort) {
+        return new OnePortGrpcServerLifecycle(
+                factory,
+                SHUTDOWN_GRACE_PERIOD,
+                publisher,
+                () -> nodePort.ifAvailable(port -> port.releasePort().run()));
     }
 }

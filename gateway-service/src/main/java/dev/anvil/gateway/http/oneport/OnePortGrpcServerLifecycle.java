@@ -10,7 +10,8 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 final class OnePortGrpcServerLifecycle extends GrpcServerLifecycle {
     private final Runnable releasePort;
 
-    OnePortGrpcServerLifecycle(GrpcServerFactory factory, Duration grace, ApplicationEventPublisher publisher, Runnable releasePort) {
+    OnePortGrpcServerLifecycle(
+            GrpcServerFactory factory, Duration grace, ApplicationEventPublisher publisher, Runnable releasePort) {
         super(factory, grace, publisher);
         this.releasePort = releasePort;
     }

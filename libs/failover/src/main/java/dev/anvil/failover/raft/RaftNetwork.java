@@ -1,6 +1,7 @@
 package dev.anvil.failover.raft;
 
 import java.io.IOException;
+
 /** Carries a message to {@link RaftRegister#receive} on another node, and returns the answer. */
 @FunctionalInterface
 public interface RaftNetwork {

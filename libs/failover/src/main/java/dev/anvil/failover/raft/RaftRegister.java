@@ -1,27 +1,28 @@
 package dev.anvil.failover.raft;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.List;
-import java.io.IOException;
-import java.util.function.Consumer;
 import dev.anvil.failover.CatalogueMember;
-import java.util.Optional;
-import java.io.Closeable;
-import java.util.UUID;
 import dev.anvil.failover.Roster;
-import java.util.concurrent.TimeoutException;
+import dev.anvil.failover.raft.RaftNetwork.Kind;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.io.InterruptedIOException;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import java.util.function.Consumer;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -40,7 +41,6 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
-import dev.anvil.failover.raft.RaftNetwork.Kind;
 
 /**
  * A register in Raft that accepts the first proposal for each version of the roster. It has no other logic, so members
@@ -63,7 +63,8 @@ public final class RaftRegister implements Closeable {
      * @param self the id of a member of the roster
      * @param accepted receives each roster that Raft has accepted, after a restart also the earlier ones
      */
-    public RaftRegister(String self, Roster roster, Path folder, RaftNetwork network, Consumer<Roster> accepted) throws IOException {
+    public RaftRegister(String self, Roster roster, Path folder, RaftNetwork network, Consumer<Roster> accepted)
+            throws IOException {
         this.self = self;
         this.network = network;
         this.register = new Register(accepted);
@@ -127,17 +128,25 @@ public final class RaftRegister implements Closeable {
         if (server.getDivision(group).getInfo().getLeaderId() != null) {
             return RosterJson.read(passToLeader(message), Roster.class);
         }
-        List<String> others = ids(proposal).stream().filter(id -> !id.equals(self)).toList();
+        List<String> others =
+                ids(proposal).stream().filter(id -> !id.equals(self)).toList();
         String any = others.get(Math.floorMod(attempts.getAndIncrement(), others.size()));
         return RosterJson.read(network.call(any, Kind.PROPOSAL, message), Roster.class);
     }
 
     public byte[] receive(Kind kind, byte[] message) throws IOException {
         return switch (kind) {
-            case REQUEST_VOTE -> server.requestVote(RequestVoteRequestProto.parseFrom(message)).toByteArray();
-            case APPEND_ENTRIES -> server.appendEntries(AppendEntriesRequestProto.parseFrom(message)).toByteArray();
-            case INSTALL_SNAPSHOT -> server.installSnapshot(InstallSnapshotRequestProto.parseFrom(message)).toByteArray();
-            case START_ELECTION -> server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(message)).toByteArray();
+            case REQUEST_VOTE ->
+                server.requestVote(RequestVoteRequestProto.parseFrom(message)).toByteArray();
+            case APPEND_ENTRIES ->
+                server.appendEntries(AppendEntriesRequestProto.parseFrom(message))
+                        .toByteArray();
+            case INSTALL_SNAPSHOT ->
+                server.installSnapshot(InstallSnapshotRequestProto.parseFrom(message))
+                        .toByteArray();
+            case START_ELECTION ->
+                server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(message))
+                        .toByteArray();
             case PROPOSAL -> passToLeader(message);
             case PROPOSAL_FOR_LEADER -> store(message);
         };
@@ -220,7 +229,8 @@ public final class RaftRegister implements Closeable {
         @Override
         public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
             LogEntryProto entry = transaction.getLogEntry();
-            Roster proposal = RosterJson.read(entry.getStateMachineLogEntry().getLogData().toByteArray(), Roster.class);
+            Roster proposal =
+                    RosterJson.read(entry.getStateMachineLogEntry().getLogData().toByteArray(), Roster.class);
             if (wouldAccept(proposal)) {
                 value = Optional.of(proposal);
                 accepted.accept(proposal);

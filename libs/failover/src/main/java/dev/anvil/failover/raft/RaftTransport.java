@@ -1,19 +1,20 @@
 package dev.anvil.failover.raft;
 
-import java.net.InetAddress;
+import dev.anvil.failover.raft.RaftNetwork.Kind;
 import java.io.IOException;
-import java.util.Collection;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import java.util.Collection;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
@@ -22,7 +23,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
-import dev.anvil.failover.raft.RaftNetwork.Kind;
 
 /**
  * Plugs a {@link RaftNetwork} into Ratis, which creates this class by its name. The transports that Ratis includes
@@ -61,12 +61,15 @@ public final class RaftTransport implements RpcType {
 
         @Override
         public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
-            return InstallSnapshotReplyProto.parseFrom(call(request.getServerRequest(), Kind.INSTALL_SNAPSHOT, request));
+            return InstallSnapshotReplyProto.parseFrom(
+                    call(request.getServerRequest(), Kind.INSTALL_SNAPSHOT, request));
         }
 
         @Override
-        public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request) throws IOException {
-            return StartLeaderElectionReplyProto.parseFrom(call(request.getServerRequest(), Kind.START_ELECTION, request));
+        public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+                throws IOException {
+            return StartLeaderElectionReplyProto.parseFrom(
+                    call(request.getServerRequest(), Kind.START_ELECTION, request));
         }
 
         private byte[] call(RaftRpcRequestProto header, Kind kind, MessageLite request) throws IOException {

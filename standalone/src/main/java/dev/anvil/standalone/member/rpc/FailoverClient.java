@@ -1,35 +1,33 @@
 package dev.anvil.standalone.member.rpc;
 
-import java.util.Set;
-import dev.anvil.failover.MemberStatus;
+import com.google.protobuf.ByteString;
 import dev.anvil.failover.CatalogueMember;
-import io.grpc.ManagedChannel;
-import java.time.Duration;
+import dev.anvil.failover.MemberStatus;
 import dev.anvil.failover.Roster;
-import dev.anvil.failover.raft.RosterJson;
-import java.util.Map;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCallStreamObserver;
-import org.jspecify.annotations.Nullable;
-import dev.anvil.standalone.member.tunnel.Pipe;
-import io.grpc.stub.ClientResponseObserver;
-import dev.anvil.runtime.setting.HostPort;
-import io.grpc.ConnectivityState;
-import dev.anvil.runtime.channel.ServiceChannelFactory;
-import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import dev.anvil.failover.raft.RaftNetwork;
-import java.io.IOException;
+import dev.anvil.failover.raft.RosterJson;
 import dev.anvil.failover.v1.EnrolRequest;
 import dev.anvil.failover.v1.EnrolResponse;
 import dev.anvil.failover.v1.FailoverServiceGrpc;
 import dev.anvil.failover.v1.RaftRequest;
-import dev.anvil.failover.v1.RaftResponse;
 import dev.anvil.failover.v1.StatusMessage;
 import dev.anvil.failover.v1.TunnelMessage;
-import com.google.protobuf.ByteString;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.standalone.member.tunnel.Pipe;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.grpc.Context;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientResponseObserver;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Calls other nodes by their addresses. Thread-safe. */
 public final class FailoverClient implements AutoCloseable {
@@ -96,12 +94,16 @@ public final class FailoverClient implements AutoCloseable {
         Responses responses = new Responses();
         FailoverServiceGrpc.newStub(link(address).tunnels())
                 .connect(responses)
-                .onNext(TunnelMessage.newBuilder().setTarget(request.toMessage()).build());
+                .onNext(TunnelMessage.newBuilder()
+                        .setTarget(request.toMessage())
+                        .build());
         return responses.pipe();
     }
 
     static StatusMessage message(MemberStatus status) {
-        return StatusMessage.newBuilder().setStatus(ByteString.copyFrom(RosterJson.write(status))).build();
+        return StatusMessage.newBuilder()
+                .setStatus(ByteString.copyFrom(RosterJson.write(status)))
+                .build();
     }
 
     static MemberStatus status(StatusMessage message) {

@@ -1,17 +1,9 @@
 package dev.anvil.standalone.member.rpc;
 
-import org.slf4j.LoggerFactory;
+import com.google.protobuf.ByteString;
 import dev.anvil.failover.MemberStatus;
-import java.util.Optional;
-import io.grpc.stub.ServerCallStreamObserver;
-import org.slf4j.Logger;
-import dev.anvil.failover.raft.RosterJson;
-import io.grpc.StatusException;
-import io.grpc.stub.StreamObserver;
-import dev.anvil.standalone.member.tunnel.Pipe;
 import dev.anvil.failover.raft.RaftNetwork;
-import java.io.IOException;
-import dev.anvil.model.FailureMessage;
+import dev.anvil.failover.raft.RosterJson;
 import dev.anvil.failover.v1.EnrolRequest;
 import dev.anvil.failover.v1.EnrolResponse;
 import dev.anvil.failover.v1.FailoverServiceGrpc;
@@ -19,8 +11,16 @@ import dev.anvil.failover.v1.RaftRequest;
 import dev.anvil.failover.v1.RaftResponse;
 import dev.anvil.failover.v1.StatusMessage;
 import dev.anvil.failover.v1.TunnelMessage;
-import com.google.protobuf.ByteString;
+import dev.anvil.model.FailureMessage;
+import dev.anvil.standalone.member.tunnel.Pipe;
 import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Answers other nodes from the beginning of the start, because the databases may depend on them. */
 public final class FailoverGrpcService extends FailoverServiceGrpc.FailoverServiceImplBase {
@@ -74,8 +74,12 @@ public final class FailoverGrpcService extends FailoverServiceGrpc.FailoverServi
     public void callRaft(RaftRequest request, StreamObserver<RaftResponse> response) {
         answer(response, node -> {
             byte[] answer = node.receiveRaft(
-                    request.getRecipient(), RaftNetwork.Kind.valueOf(request.getKind()), request.getMessage().toByteArray());
-            return RaftResponse.newBuilder().setMessage(ByteString.copyFrom(answer)).build();
+                    request.getRecipient(),
+                    RaftNetwork.Kind.valueOf(request.getKind()),
+                    request.getMessage().toByteArray());
+            return RaftResponse.newBuilder()
+                    .setMessage(ByteString.copyFrom(answer))
+                    .build();
         });
     }
 
@@ -104,7 +108,8 @@ public final class FailoverGrpcService extends FailoverServiceGrpc.FailoverServi
         } catch (StatusException e) {
             response.onError(e);
         } catch (IOException e) {
-            response.onError(Status.UNAVAILABLE.withDescription(FailureMessage.of(e)).asException());
+            response.onError(
+                    Status.UNAVAILABLE.withDescription(FailureMessage.of(e)).asException());
         }
     }
 }

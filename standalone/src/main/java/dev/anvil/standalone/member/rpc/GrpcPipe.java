@@ -1,15 +1,15 @@
 package dev.anvil.standalone.member.rpc;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.grpc.stub.StreamObserver;
-import dev.anvil.standalone.member.tunnel.Pipe;
-import java.io.IOException;
-import java.util.Deque;
-import java.util.ArrayDeque;
-import java.util.concurrent.locks.ReentrantLock;
 import dev.anvil.failover.v1.TunnelMessage;
+import dev.anvil.standalone.member.tunnel.Pipe;
 import io.grpc.stub.CallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Either end of a call of {@code Connect}, with blocking methods. It requests a message when it has passed one on, so
@@ -65,7 +65,9 @@ final class GrpcPipe implements Pipe, StreamObserver<TunnelMessage> {
             if (ended) {
                 throw new IOException("the call has ended");
             }
-            call.onNext(TunnelMessage.newBuilder().setData(UnsafeByteOperations.unsafeWrap(bytes)).build());
+            call.onNext(TunnelMessage.newBuilder()
+                    .setData(UnsafeByteOperations.unsafeWrap(bytes))
+                    .build());
         } finally {
             lock.unlock();
         }

@@ -1,7 +1,7 @@
 package dev.anvil.standalone.member.rpc;
 
-import java.io.IOException;
 import dev.anvil.failover.v1.TunnelTarget;
+import java.io.IOException;
 
 /**
  * Asks for a connection to the primary of a term.

@@ -1,17 +1,18 @@
 package dev.anvil.standalone.member.tunnel;
 
-import java.time.Duration;
-import org.slf4j.LoggerFactory;
-import java.net.Socket;
-import org.slf4j.Logger;
-import java.util.concurrent.Semaphore;
-import java.net.InetAddress;
-import java.io.Closeable;
-import java.io.UncheckedIOException;
 import dev.anvil.runtime.background.BackgroundTask;
-import java.net.ServerSocket;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Accepts connections from this machine, and gives each a virtual thread. */
 public final class LoopbackPort implements Closeable {
     static final InetAddress ADDRESS = InetAddress.ofLiteral(EmbeddedPostgres.LOCALHOST);

@@ -2,6 +2,7 @@ package dev.anvil.standalone.member.tunnel;
 
 import java.io.Closeable;
 import java.io.IOException;
+
 /** One end of a connection. One thread may read while another writes, and closing it ends both. */
 public interface Pipe extends Closeable {
     /** Returns at least one byte, or none at the end. */

@@ -1,8 +1,9 @@
 package dev.anvil.standalone.member.tunnel;
 
+import java.io.IOException;
 import java.net.Socket;
 import java.util.Arrays;
-import java.io.IOException;
+
 /** A connection within this machine. */
 public final class SocketPipe implements Pipe {
     private static final int BUFFER_BYTES = 16 << 10;

@@ -1,11 +1,12 @@
 package dev.anvil.standalone.member.tunnel;
 
+import java.io.IOException;
 import java.util.Set;
-import org.slf4j.LoggerFactory;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.io.IOException;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * The open connections between clients and the primary. Each asks for permission after it has read data and before it
  * forwards it, so nothing that was sent after the end of the permission arrives. Thread-safe.
@@ -42,7 +43,9 @@ public final class Tunnels {
     private void copy(Tunnel tunnel, Pipe from, Pipe to, BooleanSupplier admits) {
         try {
             byte[] bytes = from.read();
-            while (bytes.length > 0 && admits.getAsBoolean() && tunnel.permitted().getAsBoolean()) {
+            while (bytes.length > 0
+                    && admits.getAsBoolean()
+                    && tunnel.permitted().getAsBoolean()) {
                 to.write(bytes);
                 bytes = from.read();
             }
