@@ -284,7 +284,7 @@ final class InstanceLifecycle {
                 if (!UNREACHABLE.contains(e.getStatus().getCode())) {
                     throw e;
                 }
-                wait.failed(e.getStatus().toString());
+                wait.failed(String.valueOf(e.getMessage()));
                 Thread.sleep(RETRY_INTERVAL);
             }
         }

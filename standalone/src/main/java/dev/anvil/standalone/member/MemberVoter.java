@@ -1,5 +1,6 @@
 package dev.anvil.standalone.member;
 
+import java.nio.file.Path;
 import dev.anvil.failover.Failover;
 import dev.anvil.failover.Roster;
 import dev.anvil.failover.raft.RaftNetwork;
@@ -16,6 +17,7 @@ final class MemberVoter implements Closeable {
     private final FailoverClient nodes;
     private final Runnable onChange;
     private volatile @Nullable RaftRegister register;
+    private boolean warm;
 
     MemberVoter(MemberFolder folder, FailoverClient nodes, Runnable onChange) {
         this.folder = folder;
@@ -27,6 +29,9 @@ final class MemberVoter implements Closeable {
     synchronized void maintain(Failover failover) throws IOException {
         Roster roster = failover.roster();
         String id = failover.self().id();
+        if (!warm && !roster.hasFailover() && !roster.learners().isEmpty() && roster.lists(id)) {
+            warmUp(id, roster);
+        }
         RaftRegister running = register;
         if (!roster.hasFailover() || !roster.isMember(id) || (running != null && running.isAlive())) {
             return;
@@ -42,6 +47,17 @@ final class MemberVoter implements Closeable {
             onChange.run();
         });
         failover.setRaftFailure("");
+    }
+
+    /** Loading Ratis takes seconds, which would otherwise be a part of the pause when the third node joins. */
+    private void warmUp(String id, Roster roster) throws IOException {
+        warm = true;
+        Path unused = folder.raft().resolve("warm-up");
+        try {
+            new RaftRegister(id, roster, unused, (_, _, message) -> message, _ -> {}).close();
+        } finally {
+            FileSystemUtils.deleteRecursively(unused);
+        }
     }
 
     RaftRegister register() throws IOException {

@@ -128,9 +128,10 @@ public final class InterNodeGrpcServer implements AutoCloseable {
                 certificates, credential, new UnverifiedConnectionLimiter(MAX_UNVERIFIED_CONNECTIONS));
     }
 
-    /** Returns the address for the gateway of this process; empty until the server has started. */
+    /** Returns the address for the gateway of this process; empty unless the server runs. */
     public Optional<InetSocketAddress> localAddress() {
         return Optional.ofNullable(server)
+                .filter(started -> !started.isShutdown())
                 .map(started -> new InetSocketAddress(InetAddress.getLoopbackAddress(), started.getPort()));
     }
 
