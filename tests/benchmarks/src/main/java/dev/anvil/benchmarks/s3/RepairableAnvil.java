@@ -19,8 +19,9 @@ import java.util.regex.Pattern;
 record RepairableAnvil(StoreProcess process, Path folder) implements RepairableStore {
     private static final int SPARE = 7;
     private static final Duration TIME_TO_NOTICE = Duration.ofSeconds(5);
+
+    /** Longer than the interval at which Anvil updates its metric of the remaining repairs. */
     private static final Duration MAX_GAP = Duration.ofSeconds(20);
-    private static final Pattern REPAIRED = Pattern.compile("^anvil_repair_shards_total\\S* (\\S+)", Pattern.MULTILINE);
 
     static RepairableAnvil start(String command, Path folder) throws IOException, InterruptedException {
         // With a history, the overwrites of the clients would add objects that other stores need not repair.
@@ -50,21 +51,27 @@ record RepairableAnvil(StoreProcess process, Path folder) implements RepairableS
 
     @Override
     public long repairProgress() throws IOException {
+        return metric("anvil_repair_shards");
+    }
+
+    /** A gap alone is not the end: with busy clients, all running repairs of large blobs can take that long. */
+    @Override
+    public boolean isRepaired(long progress, Duration unchangedFor) throws IOException {
+        return progress > 0 && unchangedFor.compareTo(MAX_GAP) > 0 && metric("anvil_repair_remaining_objects") == 0;
+    }
+
+    private long metric(String name) throws IOException {
         URI metrics = URI.create(InstanceEnvFileReader.of(folder).get("ANVIL_MANAGEMENT")
-                + "/actuator/prometheus?includedNames=anvil_repair_shards");
+                + "/actuator/prometheus?includedNames=" + name);
         URLConnection connection = metrics.toURL().openConnection();
         connection.setReadTimeout((int) MAX_GAP.toMillis());
         try (InputStream body = connection.getInputStream()) {
-            Matcher repaired = REPAIRED.matcher(new String(body.readAllBytes(), StandardCharsets.UTF_8));
-            if (!repaired.find()) {
-                throw new IOException(metrics + " does not report the repaired shards");
+            Matcher line = Pattern.compile("^" + name + "\\S* (\\S+)", Pattern.MULTILINE)
+                    .matcher(new String(body.readAllBytes(), StandardCharsets.UTF_8));
+            if (!line.find()) {
+                throw new IOException(metrics + " does not report " + name);
             }
-            return (long) Double.parseDouble(repaired.group(1));
+            return (long) Double.parseDouble(line.group(1));
         }
-    }
-
-    @Override
-    public boolean isRepaired(long progress, Duration unchangedFor) {
-        return progress > 0 && unchangedFor.compareTo(MAX_GAP) > 0;
     }
 }

@@ -17,6 +17,6 @@ interface RepairableStore {
     /** Returns a number that is 0 until the repair begins, and changes for the last time when it ends. */
     long repairProgress() throws IOException;
 
-    /** @param unchangedFor the time since the last change of the progress */
-    boolean isRepaired(long progress, Duration unchangedFor);
+    /** Returns whether the repair has ended, given its progress and the time since that last changed. */
+    boolean isRepaired(long progress, Duration unchangedFor) throws IOException;
 }
