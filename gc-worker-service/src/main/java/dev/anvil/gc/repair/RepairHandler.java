@@ -82,7 +82,7 @@ final class RepairHandler {
             if (!(current instanceof BlobStatus.Live live)) {
                 return new TaskOutcome.Done("the blob is not live; nothing to repair");
             }
-            throttle.pauseIfDue();
+            yieldToClients(live.layout(), findings);
             lease.requireHeld();
             if (round == 0) {
                 examine(live, findings, lease);
@@ -103,6 +103,21 @@ final class RepairHandler {
             return new TaskOutcome.Done("rebuilt " + rebuilt + " shards" + findings.unreachableMessage());
         }
         return new TaskOutcome.Postponed(retryDelay.delayFor(task, clock.instant()), String.join("; ", problems));
+    }
+
+    /**
+     * A blob that one more failure would make unreadable does not wait for clients. That holds until its task ends,
+     * because a pause before its second shard would keep the next such blob waiting for a slot.
+     */
+    private void yieldToClients(BlobLayout layout, Findings findings) {
+        long usable = layout.shards().values().stream()
+                .filter(shard -> !findings.isUnusable(shard))
+                .filter(shard -> !lostDrives.isAbsent(shard.drive()) && !lostDrives.isLost(shard.drive()))
+                .count();
+        findings.urgent |= usable <= layout.scheme().data();
+        if (!findings.urgent) {
+            throttle.pauseIfDue();
+        }
     }
 
     private void examine(BlobStatus.Live live, Findings findings, LeaseCheck lease) throws InterruptedException {
@@ -142,7 +157,7 @@ final class RepairHandler {
         for (DriveId target : targetsFor(layout, slot)) {
             try {
                 ShardPlacement replacement =
-                        repairer.rebuild(layout, slot, target, findings::add, throttle::pauseIfDue);
+                        repairer.rebuild(layout, slot, target, findings::add, () -> yieldToClients(layout, findings));
                 if (!catalogue.swap(layout.blob(), slot, live.placementVersion(), replacement)) {
                     // The other change of the blob is kept, and this shard is garbage.
                     return Optional.of("slot " + slot + ": the placement was changed in the meantime");
@@ -190,6 +205,7 @@ final class RepairHandler {
         private final Set<Integer> attempted = new HashSet<>();
         private final Set<DriveId> unreachableDrives = new HashSet<>();
         private final Set<ShardPlacement> unreported = new HashSet<>();
+        private boolean urgent;
 
         void addLost(int slot, Optional<ShardPlacement> shard) {
             lost.put(slot, shard);
@@ -202,6 +218,10 @@ final class RepairHandler {
             } else {
                 unreachableDrives.add(damage.shard().drive());
             }
+        }
+
+        boolean isUnusable(ShardPlacement shard) {
+            return lost.containsValue(Optional.of(shard)) || unreachableDrives.contains(shard.drive());
         }
 
         boolean areAllAttempted() {

@@ -139,6 +139,29 @@ class RepairHandlerTest {
         assertThat(pauses).hasValue(2);
     }
 
+    @Test
+    void blobWithoutASpareShardIsCompletedWithoutPauses() throws InterruptedException {
+        BlobLayout blob = catalogue.live(without(store(), 3));
+        decommissioned.add(seven.get(2));
+        refusing.add(seven.get(2));
+
+        assertThat(repair(blob.blob())).isEqualTo(new TaskOutcome.Done("rebuilt 2 shards"));
+
+        assertThat(pauses).hasValue(0);
+    }
+
+    @Test
+    void pausesEndWhenTheCheckFindsNoSpareShard() throws InterruptedException {
+        BlobLayout blob = catalogue.live(store());
+        damaged.put(1, ShardFailure.CORRUPT);
+        damaged.put(2, ShardFailure.UNREACHABLE);
+
+        repair(blob.blob());
+
+        assertThat(rebuilt).containsExactly(1);
+        assertThat(pauses).as("only the pause before the check").hasValue(1);
+    }
+
     private Map<Task, LeaseCheck> tasks(int count, long length) {
         BlobLayout model = without(store(), 3);
         Map<Task, LeaseCheck> tasks = new HashMap<>();
