@@ -5,13 +5,12 @@ import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.model.DurableFile;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
-import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.EncryptionKeyPrompt;
 import dev.anvil.standalone.standby.CatalogueRecovery;
+import dev.anvil.standalone.standby.RestoreMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,10 +92,11 @@ final class RecoverCommand implements Callable<Integer> {
             throw new ClientFailure(
                     "there is no catalogue in " + folder.postgres() + ", so the copies are all that is left of it");
         }
-        Path marker = new PostgresFolder(folder.postgres()).restored();
-        DurableFile.write(marker, "");
+        RestoreMarker.writeWithoutWitnesses(folder, System.out::println);
         System.out.println("The next start keeps the catalogue in " + folder.postgres()
-                + " and replaces its copies. Until then, deleting " + marker + " takes this back.");
+                + " and replaces its copies. Until then, deleting " + RestoreMarker.file(folder) + " takes this back.");
+        System.out.println("Drives that are missing at that start do not learn of it. Never recover from those alone:"
+                + " their outdated copies would be called complete.");
         return 0;
     }
 
@@ -131,7 +131,7 @@ final class RecoverCommand implements Callable<Integer> {
                     """
                     Deletions are halted, so the drives keep the content of objects that the catalogue lacks.
                       1. If you can bring back another drive, do so now, and repeat this command with --replace.
-                         The next start replaces all copies, even newer ones.
+                         The next start replaces the copies, and can replace newer ones.
                       2. %s starts the store.
                       3. %s compares the catalogue with the drives.
                       4. %s allows deletions again.

@@ -14,6 +14,7 @@ import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.Secrets;
+import dev.anvil.standalone.standby.RestoreMarker;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.Superblock;
 import dev.anvil.storage.engine.SuperblockStore;
@@ -82,7 +83,7 @@ record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<S
             DurableFile.move(data, former);
             progress.accept("the former catalogue is now in " + former);
         }
-        DurableFile.write(new PostgresFolder(postgres).restored(), "");
+        RestoreMarker.write(environment.folder(), progress);
         DurableFile.move(restored, data);
     }
 

@@ -42,7 +42,7 @@ public record PostgresFolder(Path root, Path log) {
         return data().resolve("anvil.conf");
     }
 
-    /** If it exists, the data deliberately replaces that of the standbys, which the next start creates anew. */
+    /** Names the state of the standbys that the data deliberately replaces. The next start creates them anew. */
     public Path restored() {
         return root.resolve("restored");
     }

@@ -23,6 +23,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -34,7 +35,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
@@ -49,9 +52,23 @@ public final class CatalogueRecovery implements AutoCloseable {
     private static final String STARTING_UP = "57P03";
     private static final long MIN_FREE_BYTES = 64L << 20;
 
+    /** The entries of a standby that hold data. Others could be included by the operator's configuration. */
+    private static final Pattern DATA = Pattern.compile("PG_VERSION|backup_label|base|global|pg_[a-z_]+");
+
     private record FoundDrive(Path folder, Superblock superblock, Optional<RecoveryRecord> record) {}
 
-    private record Replayed(Path drive, StandbyName name, long position, boolean intact, PostgresTools tools) {}
+    /**
+     * @param lastUnreached the position of the last record that follows a damaged part of the log
+     * @param behindDrives whether a drive has seen a later epoch of the catalogue
+     */
+    private record Replayed(
+            Path drive,
+            StandbyName name,
+            long position,
+            OptionalLong lastUnreached,
+            boolean intact,
+            boolean behindDrives,
+            PostgresTools tools) {}
 
     private static final Comparator<Replayed> WORST_FIRST = Comparator.comparing(Replayed::intact)
             .thenComparingLong(copy -> copy.name().generation())
@@ -188,7 +205,8 @@ public final class CatalogueRecovery implements AutoCloseable {
         return drives.map(drive -> drive.superblock().drive().toString()).collect(Collectors.toSet());
     }
 
-    private Optional<String> doubt(List<Replayed> copies) {
+    private Optional<String> doubt(List<Replayed> copies) throws IOException {
+        Replayed newest = copies.getFirst();
         Set<String> intact = copies.stream()
                 .filter(Replayed::intact)
                 .map(copy -> copy.name().toString())
@@ -204,12 +222,34 @@ public final class CatalogueRecovery implements AutoCloseable {
             return Optional.of("each write was on %d of %d copies, and as many are missing or damaged"
                     .formatted(quorum.confirmations(), quorum.standbys().size()));
         }
+        Set<String> included = copies.stream()
+                .filter(copy -> copy.intact() && copy.lastUnreached().orElse(0) < newest.position())
+                .map(copy -> copy.name().toString())
+                .collect(Collectors.toSet());
+        if (!quorum.isCoveredBy(included)) {
+            return Optional.of("the log of a copy is damaged, and no other copy has the changes after the damage");
+        }
+        if (newest.behindDrives()) {
+            return Optional.of("the drives have seen a later state of the catalogue than its newest copy has");
+        }
+        if (hasLaterGeneration(copies)) {
+            return Optional.of("the catalogue was restored or moved while these drives were away");
+        }
         if (!record.witnesses()
                 .ruleOutSuccessor(
                         ids(drives.stream().filter(drive -> drive.record().isPresent())))) {
             return Optional.of("these drives are too few to show that the instance did not continue without them");
         }
         return Optional.empty();
+    }
+
+    /** The data folder may have kept its record, and a drive with a damaged record may have kept its copy. */
+    private boolean hasLaterGeneration(List<Replayed> copies) throws IOException {
+        return copies.stream().anyMatch(copy -> copy.name().generation() > record.generation())
+                || new PrimaryRecords(primary)
+                        .newest()
+                        .filter(own -> own.node().equals(record.node()) && own.generation() > record.generation())
+                        .isPresent();
     }
 
     private Optional<Replayed> replay(Path drive, String password) throws IOException, InterruptedException {
@@ -223,15 +263,24 @@ public final class CatalogueRecovery implements AutoCloseable {
                 return Optional.empty();
             }
             progress.print("reading the copy on " + drive);
+            DriveInspector.requireNoLink(standby);
+            requireOwner(drive, standby);
             if (standby.process().isPresent()) {
                 var _ = PostgresTools.of(standby, environment).stop();
             }
             copy(standby.data(), tools.folder().unfinished());
             tools.finishData();
+            PostgresConfigurationFiles.generate(tools.folder());
             LocalServer server = start(tools, password);
             long position = Long.parseLong(
                     server.query("select pg_last_wal_replay_lsn() - '0/0'").orElseThrow());
-            return Optional.of(new Replayed(drive, name.get(), position, isIntact(server, drive), tools));
+            OptionalLong lastUnreached = LogTail.lastRecordAfter(position, standby);
+            if (lastUnreached.isPresent()) {
+                progress.print("the log of the copy on " + drive + " is damaged before its end");
+            }
+            boolean intact = isIntact(server, drive);
+            return Optional.of(new Replayed(
+                    drive, name.get(), position, lastUnreached, intact, intact && isBehindDrives(server), tools));
         } catch (IOException | UncheckedIOException | SQLException e) {
             requireSpace(0);
             progress.print("the copy on " + drive + " cannot be used: " + FailureMessage.of(e));
@@ -241,6 +290,28 @@ public final class CatalogueRecovery implements AutoCloseable {
         } finally {
             var _ = tools.stop();
         }
+    }
+
+    /** Databases can contain code. PostgreSQL refuses those of another user, but here it sees only our copy. */
+    private void requireOwner(Path drive, PostgresFolder standby) throws IOException {
+        UserPrincipal owner = Files.getOwner(standby.data());
+        if (!owner.equals(Files.getOwner(workspace)) && !owner.equals(Files.getOwner(drive))) {
+            throw new IOException(standby.data() + " belongs to the user " + owner.getName()
+                    + ", who does not own the drive: if you trust its content, change its owner");
+        }
+    }
+
+    /** Reveals a log whose end has vanished without a trace, because drives learn only of confirmed epochs. */
+    private boolean isBehindDrives(LocalServer server) throws SQLException {
+        long seen = drives.stream()
+                .mapToLong(drive -> drive.superblock().epoch())
+                .max()
+                .orElseThrow();
+        return seen > 0
+                && server.query(
+                                EmbeddedPostgres.REGIONAL,
+                                "select 1 from catalogue where greatest(epoch, seen_epoch) >= " + seen)
+                        .isEmpty();
     }
 
     /** A full disk here must not be taken for a damaged copy. */
@@ -256,18 +327,19 @@ public final class CatalogueRecovery implements AutoCloseable {
     private void copy(Path source, Path target) throws IOException {
         List<Path> entries;
         try (Stream<Path> all = Files.walk(source)) {
-            entries = all.toList();
+            entries = all.filter(entry -> DATA.matcher(
+                                    source.relativize(entry).getName(0).toString())
+                            .matches())
+                    .toList();
         }
         requireSpace(
                 entries.stream().mapToLong(entry -> entry.toFile().length()).sum());
-        Set<Path> ofStandby = Stream.of(StandbyServer.SIGNAL_FILE, StandbyName.FILE, "postmaster.pid")
-                .map(source::resolve)
-                .collect(Collectors.toSet());
+        FileSystemDriveDirectory.createFolder(target);
         for (Path entry : entries) {
             Path copy = target.resolve(source.relativize(entry));
             if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
                 FileSystemDriveDirectory.createFolder(copy);
-            } else if (Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS) && !ofStandby.contains(entry)) {
+            } else if (Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)) {
                 Files.copy(entry, copy);
             }
         }
@@ -333,7 +405,8 @@ public final class CatalogueRecovery implements AutoCloseable {
         linkNamedDrives();
         DurableFile.write(folder.drivesUsed(), "");
         DurableFile.write(folder.keyShown(), "");
-        DurableFile.write(primary.restored(), "");
+        PostgresConfigurationFiles.restore(files, recovered);
+        RestoreMarker.write(folder, progress::print);
         DurableFile.move(recovered.data(), primary.data());
     }
 

@@ -1,17 +1,21 @@
 package dev.anvil.standalone.standby;
 
 import dev.anvil.model.FailureMessage;
+import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.postgres.PostgresTools;
 import dev.anvil.storage.drive.Disk;
 import dev.anvil.storage.engine.Superblock;
 import dev.anvil.storage.engine.SuperblockStore;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +29,7 @@ final class DriveInspector {
     private static final Logger LOG = LoggerFactory.getLogger(DriveInspector.class);
 
     /**
+     * @param unusedBytes the size of the copy, or of its remains, if no server uses it
      * @param record empty if the drive has none of its own node
      * @param standby the name of the complete copy on the drive
      */
@@ -34,6 +39,7 @@ final class DriveInspector {
             String node,
             Disk disk,
             long freeBytes,
+            long unusedBytes,
             Optional<RecoveryRecord> record,
             Optional<StandbyName> standby) {}
 
@@ -77,7 +83,7 @@ final class DriveInspector {
     }
 
     /** Does nothing while the previous inspection runs. */
-    void begin(Optional<RecoveryRecord> wanted, boolean deleteStandby) {
+    void begin(Optional<RecoveryRecord> wanted, boolean unused, boolean deleteStandby) {
         if (!isBusy()) {
             deleting = deleteStandby;
             startNanos = System.nanoTime();
@@ -86,7 +92,7 @@ final class DriveInspector {
                     .name("inspect-" + folder.getFileName())
                     .start(() -> {
                         try {
-                            findings = inspect(wanted, deleteStandby);
+                            findings = inspect(wanted, unused, deleteStandby);
                             failureLogged = false;
                         } catch (IOException | InterruptedException | RuntimeException e) {
                             findings = Optional.empty();
@@ -109,7 +115,7 @@ final class DriveInspector {
         }
     }
 
-    private Optional<Findings> inspect(Optional<RecoveryRecord> wanted, boolean deleteStandby)
+    private Optional<Findings> inspect(Optional<RecoveryRecord> wanted, boolean unused, boolean deleteStandby)
             throws IOException, InterruptedException {
         Optional<Superblock> superblock = superblocks.readAgain();
         if (superblock.isEmpty()) {
@@ -118,6 +124,7 @@ final class DriveInspector {
         String node = superblock.get().node().toString();
         Path realFolder = folder.toRealPath();
         PostgresTools standby = tools.apply(realFolder);
+        requireNoLink(standby.folder());
         Path file = realFolder.resolve(RecoveryRecord.FILE);
         Optional<RecoveryRecord> record =
                 RecoveryRecord.read(file).filter(found -> found.node().equals(node));
@@ -149,8 +156,29 @@ final class DriveInspector {
                 node,
                 mounted.disk(),
                 mounted.store().getUsableSpace(),
+                unused ? sizeOf(standby.folder().root().toFile()) : 0,
                 record,
                 StandbyName.in(standby.folder().data())));
+    }
+
+    /** Through a link, another server would be stopped and deleted, or a copy would count for the wrong disk. */
+    static void requireNoLink(PostgresFolder standby) throws IOException {
+        for (Path path : List.of(standby.root(), standby.data())) {
+            if (Files.isSymbolicLink(path)) {
+                throw new IOException(path + " is a symbolic link: delete it");
+            }
+        }
+    }
+
+    /** Files that disappear meanwhile count as empty. */
+    private static long sizeOf(File file) {
+        if (Files.isSymbolicLink(file.toPath())) {
+            return 0;
+        }
+        File[] entries = file.listFiles();
+        return entries == null
+                ? file.length()
+                : Stream.of(entries).mapToLong(DriveInspector::sizeOf).sum();
     }
 
     /** Reads the table of all mounts only if the folder is on another device than before. */

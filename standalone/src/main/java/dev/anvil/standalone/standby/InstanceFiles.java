@@ -101,7 +101,7 @@ public record InstanceFiles(Map<String, String> contents) {
         }
     }
 
-    private byte[] content(String name) {
+    byte[] content(String name) {
         return Base64.getDecoder().decode(Objects.requireNonNull(contents.get(name)));
     }
 

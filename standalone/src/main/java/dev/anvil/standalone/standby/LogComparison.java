@@ -15,9 +15,9 @@ import java.util.stream.Stream;
  * that has run alone, for example for a backup, reaches the same positions with other records.
  */
 final class LogComparison {
-    private static final String LOG_FOLDER = "pg_wal";
-    private static final long SEGMENT_BYTES = 16L << 20;
-    private static final long PAGE_BYTES = 8L << 10;
+    static final String LOG_FOLDER = "pg_wal";
+    static final int SEGMENT_BYTES = 16 << 20;
+    static final int PAGE_BYTES = 8 << 10;
 
     private LogComparison() {}
 

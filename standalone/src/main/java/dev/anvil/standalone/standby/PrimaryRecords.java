@@ -42,8 +42,9 @@ final class PrimaryRecords {
     }
 
     /** @param after the highest generation that is known; the clock covers those of drives that are away */
-    void beginGeneration(String node, long after, String files) throws IOException {
-        RecoveryRecord first = RecoveryRecord.first(node, Math.max(after + 1, System.currentTimeMillis()), files);
+    void beginGeneration(String node, long after, Witnesses witnesses, String files) throws IOException {
+        RecoveryRecord first =
+                RecoveryRecord.first(node, Math.max(after + 1, System.currentTimeMillis()), witnesses, files);
         forget();
         first.write(inForceFile);
         inForce = Optional.of(first);

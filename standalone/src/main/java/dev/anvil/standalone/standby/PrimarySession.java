@@ -59,6 +59,15 @@ final class PrimarySession implements AutoCloseable {
         jdbc.sql("checkpoint").update();
     }
 
+    /** Returns lines of settings for a standby, which stops its replay if it has lower limits than its primary. */
+    String inheritedSettings() {
+        return jdbc.sql("""
+                select string_agg(format('%s = %L', name, setting), chr(10)) from pg_settings
+                where name in ('max_connections', 'max_locks_per_transaction', 'max_prepared_transactions',
+                    'max_wal_senders', 'max_worker_processes', 'dynamic_shared_memory_type', 'log_timezone')
+                """).query(String.class).single();
+    }
+
     long databaseBytes() {
         return jdbc.sql("select sum(pg_database_size(oid))::bigint from pg_database")
                 .query(Long.class)

@@ -33,8 +33,8 @@ record RecoveryRecord(
 
     private static final int MAX_BYTES = 16 << 20;
 
-    static RecoveryRecord first(String node, long generation, String files) {
-        return new RecoveryRecord(node, generation, 1, PostgresBinaries.MAJOR, Quorum.NONE, Witnesses.NONE, files);
+    static RecoveryRecord first(String node, long generation, Witnesses witnesses, String files) {
+        return new RecoveryRecord(node, generation, 1, PostgresBinaries.MAJOR, Quorum.NONE, witnesses, files);
     }
 
     RecoveryRecord successor(Quorum newQuorum, Witnesses newWitnesses, String newFiles) {

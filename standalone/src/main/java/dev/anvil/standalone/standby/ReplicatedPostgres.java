@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -85,6 +84,9 @@ public final class ReplicatedPostgres implements AutoCloseable {
     /** The end of the log when the setting had taken effect. */
     private OptionalLong settingPosition = OptionalLong.empty();
 
+    /** Each start writes a record, which ends the {@link RestoreMarker} of any other data folder. */
+    private boolean startRecorded;
+
     private boolean commitsWait;
     private QuorumStep step = new QuorumStep.AwaitStandbys();
     private Duration stepSince = Duration.ZERO;
@@ -131,28 +133,44 @@ public final class ReplicatedPostgres implements AutoCloseable {
 
     /** The copies must not be overwritten with an older catalogue, unless the operator has restored it. */
     private static void compareWithDrives(DataFolder folder, PrimaryRecords records, StandbyDrives drives)
-            throws IOException {
+            throws IOException, InterruptedException {
         Optional<RecoveryRecord> onDrives = drives.newestRecord();
-        Path restored = new PostgresFolder(folder.postgres()).restored();
+        Optional<RestoreMarker> marker = RestoreMarker.read(folder);
         Optional<RecoveryRecord> own = records.newest();
-        boolean outdated = onDrives.isPresent()
-                && (own.isEmpty()
-                        || !own.get().node().equals(onDrives.get().node())
-                        || onDrives.get().isNewerThan(own.get()));
-        if (outdated
-                && Files.notExists(restored)
-                && (drives.haveCopies()
-                        || !onDrives.orElseThrow().quorum().standbys().isEmpty())) {
-            throw olderThanCopies(folder);
+        long ownGeneration = own.map(RecoveryRecord::generation).orElse(0L);
+        boolean outdated = false;
+        if (onDrives.isPresent()) {
+            RecoveryRecord found = onDrives.get();
+            outdated = own.isEmpty() || !own.get().node().equals(found.node()) || found.isNewerThan(own.get());
+            // An interrupted start may have begun a generation that no drive has seen, and that only looks newer.
+            boolean unknown = outdated || (marker.isPresent() && found.generation() != ownGeneration);
+            if (unknown
+                    && marker.filter(decision -> decision.names(found)).isEmpty()
+                    && (drives.haveCopies() || !found.quorum().standbys().isEmpty())) {
+                throw olderThanCopies(folder);
+            }
         }
         Optional<RecoveryRecord> known = onDrives.or(() -> own);
-        if (known.isPresent() && (outdated || Files.exists(restored))) {
-            long generation = Math.max(
-                    known.get().generation(),
-                    own.map(RecoveryRecord::generation).orElse(0L));
-            records.beginGeneration(known.get().node(), generation, known.get().files());
+        if (known.isPresent() && (outdated || marker.isPresent())) {
+            RecoveryRecord last = known.get();
+            Witnesses witnesses = Witnesses.NONE;
+            if (marker.filter(RestoreMarker::needsWitnesses).isPresent()) {
+                witnesses = outdated ? last.witnesses() : records.witnesses();
+            }
+            requireWitnesses(folder, witnesses, drives.ids());
+            // The new record keeps the witnesses, so that a repeated start needs them too.
+            records.beginGeneration(last.node(), Math.max(last.generation(), ownGeneration), witnesses, last.files());
+            drives.inspect(records.newest(), false, FIRST_INSPECTION_TIMEOUT);
+            requireWitnesses(folder, witnesses, drives.having(records.newest().orElseThrow()));
         }
-        DurableFile.delete(restored);
+        DurableFile.delete(RestoreMarker.file(folder));
+    }
+
+    /** Without them, the missing drives could pass for current in a later recovery. */
+    private static void requireWitnesses(DataFolder folder, Witnesses witnesses, Set<String> drives) {
+        if (!witnesses.acceptSuccessorOn(drives)) {
+            throw tooFewDrives(folder, witnesses, "it was restored");
+        }
     }
 
     private static ClientFailure olderThanCopies(DataFolder folder) {
@@ -184,7 +202,10 @@ public final class ReplicatedPostgres implements AutoCloseable {
                 .or(() -> drives.newestRecord().filter(record -> record.quorum().confirmations() > 0));
         if (last.isPresent()) {
             records.beginGeneration(
-                    last.get().node(), last.get().generation(), last.get().files());
+                    last.get().node(),
+                    last.get().generation(),
+                    Witnesses.NONE,
+                    last.get().files());
             Optional<RecoveryRecord> withdrawn = records.newest();
             if (newFolder) {
                 // A catalogue in this folder must not pass for the origin of the copies.
@@ -309,6 +330,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
             records.beginGeneration(
                     drives.node().orElseThrow(),
                     own.map(RecoveryRecord::generation).orElse(0L),
+                    Witnesses.NONE,
                     files());
         }
     }
@@ -343,11 +365,15 @@ public final class ReplicatedPostgres implements AutoCloseable {
         confirmed = configured.isPresent() && setting.isReachedBy(upToDate);
         QuorumStep next = QuorumStep.next(wanted, records.recorded(), records.proposed(), configured, upToDate);
         if (next instanceof QuorumStep.Done
-                && !(record.witnesses().equals(drives.witnessesFor(wanted))
+                && !(startRecorded
+                        && record.witnesses().equals(drives.witnessesFor(wanted))
                         && record.files().equals(files()))) {
             next = new QuorumStep.WriteRecord(wanted);
         }
         take(next, primarySession);
+        if (secretsAccepted && step instanceof QuorumStep.Done && setting.confirmations() == 0) {
+            drives.replaceUnusedCopy(record, primarySession, primary, now());
+        }
     }
 
     private Map<String, PrimarySession.Progress> observe(PrimarySession primarySession) {
@@ -370,11 +396,14 @@ public final class ReplicatedPostgres implements AutoCloseable {
             stepSince = now();
         }
         switch (next) {
-            case QuorumStep.WriteRecord(Quorum quorum) -> records.propose(quorum, drives.witnessesFor(quorum), files());
+            case QuorumStep.WriteRecord(Quorum quorum) -> {
+                records.propose(quorum, drives.witnessesFor(quorum), files());
+                startRecorded = true;
+            }
             case QuorumStep.Configure(Quorum quorum) -> configure(quorum, primarySession);
             case QuorumStep.AwaitDrives _ -> {
                 if (isOverdue() && !confirmed) {
-                    throw tooFewDrives();
+                    throw tooFewDrives(options.folder(), records.witnesses(), "its copies are unavailable");
                 }
             }
             case QuorumStep.AwaitStandbys _, QuorumStep.Done _ -> {}
@@ -411,14 +440,13 @@ public final class ReplicatedPostgres implements AutoCloseable {
         }
     }
 
-    private ClientFailure tooFewDrives() {
-        Witnesses witnesses = records.witnesses();
+    private static ClientFailure tooFewDrives(DataFolder folder, Witnesses witnesses, String event) {
         return new ClientFailure("""
-                the catalogue accepts no changes, because its copies are unavailable and fewer than %d of %d drives \
+                the catalogue accepts no changes, because %s and fewer than %d of %d drives \
                 can record that. Mount the disks. If they are lost for good, stop Anvil and run \
                 `%s recover --discard-copies --data %s`\
                 """.formatted(
-                witnesses.required(), witnesses.drives().size(), InvokedCommandName.asTyped(), options.folder()));
+                        event, witnesses.required(), witnesses.drives().size(), InvokedCommandName.asTyped(), folder));
     }
 
     /** Returns the encrypted files for a record: those of the last record, unless they have changed. */
@@ -429,7 +457,9 @@ public final class ReplicatedPostgres implements AutoCloseable {
         }
         String key = options.secrets().encryptionKey();
         Optional<InstanceFiles> earlier = recorded.flatMap(encrypted -> InstanceFiles.decrypt(encrypted, key));
-        InstanceFiles present = InstanceFiles.read(options.folder(), options.secrets());
+        InstanceFiles present = InstanceFiles.read(options.folder(), options.secrets())
+                .over(PostgresConfigurationFiles.read(
+                        new PostgresFolder(options.folder().postgres())));
         InstanceFiles files = earlier.map(present::over).orElse(present);
         return earlier.equals(Optional.of(files)) ? recorded.orElseThrow() : files.encrypt(key);
     }

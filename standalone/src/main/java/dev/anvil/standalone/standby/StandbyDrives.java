@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,8 +67,8 @@ final class StandbyDrives {
      * @param deleteUnused whether copies without a server are deleted
      */
     void inspect(Optional<RecoveryRecord> record, boolean deleteUnused, Duration limit) throws InterruptedException {
-        drives.forEach(
-                drive -> drive.inspector().begin(record, deleteUnused && drive.isFree() && !isRestartable(drive)));
+        drives.forEach(drive -> drive.inspector()
+                .begin(record, drive.isFree(), deleteUnused && drive.isFree() && !isRestartable(drive)));
         List<Usable> answering = new ArrayList<>();
         for (StandbyDrive drive : drives) {
             drive.inspector().await(limit);
@@ -105,6 +104,10 @@ final class StandbyDrives {
 
     boolean haveCopies() {
         return usable.stream().anyMatch(drive -> drive.findings().standby().isPresent());
+    }
+
+    Set<String> ids() {
+        return usable.stream().map(drive -> drive.findings().driveId()).collect(Collectors.toSet());
     }
 
     /** Returns the ids of the drives that have this record. */
@@ -199,17 +202,21 @@ final class StandbyDrives {
                     .filter(name -> name.generation() == record.generation() && slots.contains(name.toString()));
             if (copy.isPresent() && !place.drive().isGivenUp() && needsStandbyOn(place)) {
                 long maxPosition = place.drive().last().isPresent() ? session.position() : startPosition;
-                start(place, copy.get(), primary, OptionalLong.of(maxPosition), now);
+                start(place, copy.get(), new StandbyServer.Origin.Existing(maxPosition), session, primary, now);
             }
         }
         for (Usable place : free) {
             if (needsStandbyOn(place)
                     && place.drive().isFree()
                     && !place.drive().isPaused(now)
-                    && hasRoom(place, session, now)) {
-                StandbyName name = StandbyName.create(record.generation());
-                session.createSlot(name.toString());
-                start(place, name, primary, OptionalLong.empty(), now);
+                    && place.findings().freeBytes() > neededBytes(session, now)) {
+                start(
+                        place,
+                        createSlot(record, session),
+                        new StandbyServer.Origin.NewCopy(false),
+                        session,
+                        primary,
+                        now);
             }
         }
         if (active().stream().filter(standby -> standby.health().isCaughtUp()).count() > Quorum.MAX_STANDBYS) {
@@ -218,6 +225,34 @@ final class StandbyDrives {
                     .min(Comparator.comparingLong(place -> place.findings().freeBytes()))
                     .ifPresent(place -> place.drive().giveUp("a drive with more space has taken over", now));
         }
+    }
+
+    /**
+     * Unused copies stay until a current one exists. If they leave no room for that, one of them must give way. The
+     * others stay until its successor is complete.
+     */
+    void replaceUnusedCopy(RecoveryRecord record, PrimarySession session, LocalServer primary, Duration now) {
+        // After a failure, the same drive is tried again, instead of giving up the next copy too.
+        if (onOtherDisks().map(Usable::drive).anyMatch(drive -> !drive.isFree() || drive.isPaused(now))) {
+            return;
+        }
+        onOtherDisks()
+                .filter(place -> place.findings().node().equals(record.node())
+                        && place.findings().freeBytes() + place.findings().unusedBytes() > neededBytes(session, now))
+                .findFirst()
+                .ifPresent(place -> start(
+                        place,
+                        createSlot(record, session),
+                        new StandbyServer.Origin.NewCopy(true),
+                        session,
+                        primary,
+                        now));
+    }
+
+    private static StandbyName createSlot(RecoveryRecord record, PrimarySession session) {
+        StandbyName name = StandbyName.create(record.generation());
+        session.createSlot(name.toString());
+        return name;
     }
 
     /** A standby that is low on space continues until another one has taken over. */
@@ -232,19 +267,26 @@ final class StandbyDrives {
                 && active.stream().noneMatch(standby -> standby.place().disk().equals(place.disk()));
     }
 
-    private boolean hasRoom(Usable place, PrimarySession session, Duration now) {
+    private long neededBytes(PrimarySession session, Duration now) {
         if (now.compareTo(nextSizeCheck) >= 0) {
             databaseBytes = session.databaseBytes();
             nextSizeCheck = now.plus(SIZE_INTERVAL);
         }
-        return place.findings().freeBytes() > databaseBytes + HEADROOM_BYTES;
+        return databaseBytes + HEADROOM_BYTES;
     }
 
-    private void start(Usable place, StandbyName name, LocalServer primary, OptionalLong maxPosition, Duration now) {
+    private void start(
+            Usable place,
+            StandbyName name,
+            StandbyServer.Origin origin,
+            PrimarySession session,
+            LocalServer primary,
+            Duration now) {
         PostgresTools tools = toolsFor(place.findings().realFolder());
         place.drive()
                 .use(
-                        new StandbyServer(name, tools, primaryTools.folder(), primary, maxPosition),
+                        new StandbyServer(
+                                name, tools, primaryTools.folder(), primary, session.inheritedSettings(), origin),
                         place.findings(),
                         now);
     }

@@ -16,7 +16,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
@@ -51,30 +50,40 @@ final class StandbyServer {
         AHEAD
     }
 
+    sealed interface Origin {
+        /** A copy whose log must not reach beyond the position. */
+        record Existing(long maxPosition) implements Origin {}
+
+        /** An earlier copy stays until the new one is complete, unless it is replaced in place. */
+        record NewCopy(boolean inPlace) implements Origin {}
+    }
+
     private final StandbyName name;
     private final PostgresTools tools;
     private final PostgresFolder folder;
     private final PostgresFolder primaryFolder;
     private final LocalServer primary;
+    private final String inheritedSettings;
     private final Thread thread;
     private volatile State state;
     private volatile boolean stopping;
     private volatile Optional<ProcessHandle> process = Optional.empty();
 
-    /** @param maxPosition how far the log of the existing copy can reach; empty to create a new copy */
     StandbyServer(
             StandbyName name,
             PostgresTools tools,
             PostgresFolder primaryFolder,
             LocalServer primary,
-            OptionalLong maxPosition) {
+            String inheritedSettings,
+            Origin origin) {
         this.name = name;
         this.tools = tools;
         this.folder = tools.folder();
         this.primaryFolder = primaryFolder;
         this.primary = primary;
-        this.state = maxPosition.isPresent() ? State.STARTING : State.COPYING;
-        this.thread = Thread.ofPlatform().daemon().name("standby").start(() -> run(maxPosition));
+        this.inheritedSettings = inheritedSettings;
+        this.state = origin instanceof Origin.Existing ? State.STARTING : State.COPYING;
+        this.thread = Thread.ofPlatform().daemon().name("standby").start(() -> run(origin));
     }
 
     String name() {
@@ -96,17 +105,17 @@ final class StandbyServer {
         return !thread.isAlive();
     }
 
-    private void run(OptionalLong maxPosition) {
+    private void run(Origin origin) {
         try {
-            if (maxPosition.isEmpty()) {
-                copy();
+            if (origin instanceof Origin.NewCopy(boolean inPlace)) {
+                copy(inPlace);
             }
             state = State.STARTING;
             LocalServer server = LocalServer.onFreePort(primary.password());
-            start(server, maxPosition.isEmpty());
-            if (maxPosition.isPresent()) {
+            start(server, origin instanceof Origin.NewCopy);
+            if (origin instanceof Origin.Existing(long maxPosition)) {
                 long end = endOfLog(server);
-                if (end > maxPosition.getAsLong() || LogComparison.differsBefore(end, folder, primaryFolder)) {
+                if (end > maxPosition || LogComparison.differsBefore(end, folder, primaryFolder)) {
                     LOG.error("A copy of the catalogue is newer than its primary: {}", folder.root());
                     state = State.AHEAD;
                     return;
@@ -127,11 +136,16 @@ final class StandbyServer {
         }
     }
 
-    /** An earlier copy in the folder stays until the new one is complete. */
-    private void copy() throws IOException, SQLException, InterruptedException {
+    private void copy(boolean inPlace) throws IOException, SQLException, InterruptedException {
         LOG.info("Creating a copy of the catalogue: {}", folder.root());
         var _ = tools.stop();
         FileSystemUtils.deleteRecursively(folder.unfinished());
+        if (inPlace) {
+            // A damaged primary cannot be copied, and the earlier copy would be needed to recover from that.
+            BaseBackup.verify(primary, OptionalInt.empty());
+            LOG.warn("An outdated copy of the catalogue is deleted to make room for a new one: {}", folder.root());
+            tools.deleteData();
+        }
         try {
             FileSystemDriveDirectory.createFolder(folder.unfinished());
             BaseBackup.copy(primary, folder.unfinished());
@@ -145,19 +159,14 @@ final class StandbyServer {
 
     private void start(LocalServer server, boolean connected) throws IOException, InterruptedException {
         var _ = tools.stop();
-        // A standby stops its replay if the operator has given the primary higher limits than it has itself.
-        for (String file : List.of("postgresql.conf", "postgresql.auto.conf")) {
-            DurableFile.write(
-                    folder.data().resolve(file),
-                    Files.readAllBytes(primaryFolder.data().resolve(file)));
-        }
+        PostgresConfigurationFiles.generate(folder);
         DurableFile.write(folder.data().resolve(SIGNAL_FILE), "");
         configure(connected);
         tools.start(START_TIMEOUT, ownSettings(server).toArray(String[]::new));
         process = folder.process();
     }
 
-    /** Returns the settings that a copy must not inherit from what an operator has set for the primary. */
+    /** Returns the settings in which a copy differs from the primary. */
     static List<String> ownSettings(LocalServer server) {
         return List.of(
                 "port=" + server.port(),
@@ -171,16 +180,17 @@ final class StandbyServer {
     private void configure(boolean connected) throws IOException {
         String connection = "host=%s port=%d user=%s sslmode=disable application_name=%s"
                 .formatted(EmbeddedPostgres.LOCALHOST, primary.port(), EmbeddedPostgres.USER, name);
-        DurableFile.write(
-                folder.settings(), """
+        DurableFile.write(folder.settings(), """
                 # Generated at every start of this standby.
                 %1$s
+                %4$s
                 primary_conninfo = '%2$s'
                 primary_slot_name = '%3$s'
                 wal_retrieve_retry_interval = 1s
                 wal_receiver_status_interval = 1s
                 log_line_prefix = '%%m [%%p] %3$s '
-                """.formatted(EmbeddedPostgres.COMMON_SETTINGS, connected ? connection : "", name));
+                """.formatted(
+                        EmbeddedPostgres.COMMON_SETTINGS, connected ? connection : "", name, inheritedSettings));
     }
 
     /** A standby accepts sessions before it has replayed its own log, and waits in this state when it has. */

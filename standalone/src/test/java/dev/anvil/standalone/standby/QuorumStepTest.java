@@ -72,7 +72,7 @@ class QuorumStepTest {
         private final Set<Rule> rules;
         private final Map<String, Long> flushed = new HashMap<>();
         private final Map<String, RecoveryRecord> records = new HashMap<>();
-        private RecoveryRecord inForce = RecoveryRecord.first("node", 1, "");
+        private RecoveryRecord inForce = RecoveryRecord.first("node", 1, Witnesses.NONE, "");
         private Optional<RecoveryRecord> proposed = Optional.empty();
         private Quorum wanted = Quorum.NONE;
         private Quorum setting = Quorum.NONE;

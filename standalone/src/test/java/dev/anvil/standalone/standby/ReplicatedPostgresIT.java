@@ -24,9 +24,11 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
@@ -47,6 +50,8 @@ class ReplicatedPostgresIT {
     private static final String KEY = "0123456789abcdef".repeat(4);
     private static final String OTHER_KEY = "fedcba9876543210".repeat(4);
     private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final String CREATE_CATALOGUE =
+            "create table catalogue as select 1 as epoch, null::int as seen_epoch, null::timestamptz as halted_at";
 
     @TempDir
     private Path root;
@@ -120,6 +125,115 @@ class ReplicatedPostgresIT {
             assertThat(sql("select count(*) from written")).isEqualTo("0");
             assertThat(sql("select halted_at is null from catalogue")).isEqualTo("f");
         }
+    }
+
+    @Test
+    void aDamagedLogIsToldFromATornOne() throws Exception {
+        List<Path> one = drives.subList(0, 1);
+        start(one, KEY);
+        sql(CREATE_CATALOGUE);
+        long end = commitLongRecord();
+        loseDataFolder();
+
+        overwriteLog(one.getFirst(), end - 2_000, 8);
+        assertThat(recover(one, KEY, true).doubt().orElse("")).contains("the log of a copy is damaged");
+
+        long sector = (end - 2_000) / 512 * 512;
+        overwriteLog(one.getFirst(), sector, 1 << 20);
+        assertThat(recover(one, KEY, true).doubt()).isEmpty();
+
+        SuperblockStore superblocks = SuperblockStore.in(one.getFirst());
+        Superblock drive = superblocks.read().orElseThrow();
+        superblocks.write(new Superblock(drive.drive(), drive.node(), drive.catalogue(), 2));
+        assertThat(recover(one, KEY, true).doubt().orElse("")).contains("the drives have seen a later state");
+    }
+
+    @Test
+    void anotherCopyMakesUpForADamagedLog() throws Exception {
+        List<Path> two = drives.subList(0, 2);
+        start(two, KEY);
+        long end = commitLongRecord();
+        loseDataFolder();
+
+        overwriteLog(two.getFirst(), end - 2_000, 8);
+
+        assertThat(recover(two, KEY, true)).isEqualTo(new CatalogueRecovery.Result(two.getLast(), Optional.empty(), 0));
+    }
+
+    @Test
+    void theFolderOfADrillDoesNotReplaceCopiesThatWereUsedSince() throws Exception {
+        List<Path> one = drives.subList(0, 1);
+        DataFolder original = folder;
+        DataFolder drill = new DataFolder(root.resolve("drill"));
+        start(one, KEY);
+        stop();
+        folder = drill;
+        assertThat(recover(one, KEY, false).doubt()).isEmpty();
+        folder = original;
+        start(one, KEY);
+        sql("create table written ()");
+        stop();
+
+        folder = drill;
+        assertThatThrownBy(() -> start(one, KEY)).hasMessageContaining("is older than its copies");
+
+        RestoreMarker.writeWithoutWitnesses(drill, progress::print);
+        start(one, KEY);
+        assertThat(sql("select to_regclass('written')")).isEmpty();
+    }
+
+    @Test
+    void theConfigurationOnADriveIsIgnoredAndThatOfTheOperatorReturns() throws Exception {
+        List<Path> one = drives.subList(0, 1);
+        runAlone("alter system set max_connections = 410");
+        Files.writeString(
+                primary().data().resolve("postgresql.conf"),
+                "include_if_exists = 'own.conf'\n",
+                StandardOpenOption.APPEND);
+        start(one, KEY);
+        Quorum quorum = recorded();
+        stop();
+
+        Path trace = plantConfiguration(one.getFirst());
+        start(one, KEY);
+        assertThat(recorded()).isEqualTo(quorum);
+        assertThat(trace).doesNotExist();
+        assertThat(standby(one.getFirst()).data().resolve("pg_hba.conf"))
+                .content()
+                .doesNotContain("trust");
+        loseDataFolder();
+
+        trace = plantConfiguration(one.getFirst());
+        assertThat(recover(one, KEY, false).doubt()).isEmpty();
+        start(one, KEY);
+        assertThat(trace).doesNotExist();
+        assertThat(sql("show recovery_end_command")).isEmpty();
+        assertThat(sql("select count(*) from pg_hba_file_rules where auth_method = 'trust'"))
+                .isEqualTo("0");
+        assertThat(sql("show max_connections")).isEqualTo("410");
+    }
+
+    @Test
+    void aLinkOnADriveDoesNotLeadToTheDeletionOfAnotherServer() throws Exception {
+        Path other = Files.createDirectories(root.resolve("other/data/kept"));
+        Files.createSymbolicLink(standby(drives.get(1)).root(), root.resolve("other"));
+
+        start(drives.subList(0, 2), KEY);
+
+        assertThat(other).exists();
+        assertThat(recorded().standbys()).containsExactly(nameOn(drives.getFirst()));
+    }
+
+    @Test
+    void aCopyThatAnotherUserHasPlacedIsNotRecovered() throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "cannot change owners");
+        List<Path> one = drives.subList(0, 1);
+        start(one, KEY);
+        loseDataFolder();
+
+        Files.setAttribute(standby(one.getFirst()).data(), "unix:uid", 12_345);
+
+        assertThatThrownBy(() -> recover(one, KEY, true)).hasMessageContaining("has a usable copy");
     }
 
     @Test
@@ -202,12 +316,12 @@ class ReplicatedPostgresIT {
     void anOlderPrimaryDoesNotOverwriteItsCopies() throws Exception {
         startWithTables();
         stop();
-        Path older = snapshot(folder.postgres());
+        Path older = snapshot(primary().data());
         start(drives, KEY);
         sql("insert into written values (1)");
         stop();
-        FileSystemUtils.deleteRecursively(folder.postgres());
-        Files.move(older, folder.postgres());
+        FileSystemUtils.deleteRecursively(primary().data());
+        Files.move(older, primary().data());
 
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(() -> start(drives, KEY)).hasMessageContaining("is older than its copies");
@@ -223,13 +337,13 @@ class ReplicatedPostgresIT {
         List<Path> one = drives.subList(0, 1);
         start(one, KEY);
         stop();
-        Path older = snapshot(folder.postgres());
+        Path older = snapshot(primary().data());
         runAlone("create table harmless ()");
         start(one, KEY);
         sql("create table written ()");
         stop();
-        FileSystemUtils.deleteRecursively(folder.postgres());
-        Files.move(older, folder.postgres());
+        FileSystemUtils.deleteRecursively(primary().data());
+        Files.move(older, primary().data());
 
         runAlone("create table other as select generate_series(1, 100000)");
 
@@ -295,9 +409,15 @@ class ReplicatedPostgresIT {
 
         assertThatThrownBy(() -> start(remaining, KEY)).hasMessageContaining("fewer than 3 of 6 drives");
 
-        Files.createFile(primary().restored());
+        RestoreMarker.write(folder, progress::print);
+        assertThatThrownBy(() -> start(remaining, KEY)).hasMessageContaining("it was restored and fewer than 3 of 6");
+
+        RestoreMarker.writeWithoutWitnesses(folder, progress::print);
         start(remaining, KEY);
         assertThat(recorded().standbys()).hasSize(2);
+        stop();
+        assertThat(recover(without(remaining.toArray(Path[]::new)), KEY, true).doubt())
+                .contains("the catalogue was restored or moved while these drives were away");
     }
 
     @Test
@@ -336,7 +456,42 @@ class ReplicatedPostgresIT {
     }
 
     @Test
-    void additionsAreRefusedBeforeTheDiskOfANeededCopyIsFull() throws Exception {
+    void additionsAreRefusedBeforeTheDiskOfANeededCopyIsFull() throws Throwable {
+        onSmallDisk(small -> {
+            fill(small, 100 << 20);
+            await().atMost(LIMIT).until(() -> sql("show anvil.disk_full").equals("on"));
+
+            Files.delete(small.resolve("filler"));
+            await().atMost(LIMIT).until(() -> sql("show anvil.disk_full").equals("off"));
+        });
+    }
+
+    @Test
+    void anOutdatedCopyGivesWayOnAFullDriveUnlessThePrimaryIsDamaged() throws Throwable {
+        onSmallDisk(small -> {
+            sql("create table written as select 1");
+            Path table = primary().data().resolve(sql("select pg_relation_filepath('written')"));
+            String outdated = nameOn(small);
+            loseDataFolder();
+            fill(small, 256 << 20);
+            assertThat(recover(List.of(small), KEY, false).doubt()).isEmpty();
+            byte[] intact = Files.readAllBytes(table);
+            byte[] damaged = intact.clone();
+            damaged[8_000]++;
+
+            Files.write(table, damaged);
+            start(List.of(small), KEY);
+            stop();
+            assertThat(nameOn(small)).isEqualTo(outdated);
+
+            Files.write(table, intact);
+            start(List.of(small), KEY);
+            assertThat(recorded().standbys()).containsExactly(nameOn(small)).doesNotContain(outdated);
+        });
+    }
+
+    /** Starts with one drive, which has a file system of its own. */
+    private void onSmallDisk(ThrowingConsumer<Path> test) throws Throwable {
         Path small = drives.getFirst();
         Tool tool = new Tool(root, Map.of());
         assumeTrue(
@@ -347,19 +502,53 @@ class ReplicatedPostgresIT {
         try {
             SuperblockStore.in(small).write(Superblock.create(NodeId.create()));
             start(List.of(small), KEY);
-            Path filler = small.resolve("filler");
-            long bytes = Files.getFileStore(small).getUsableSpace() - (100 << 20);
-
-            tool.run("fallocate", "-l", String.valueOf(bytes), filler.toString())
-                    .succeeded();
-            await().atMost(LIMIT).until(() -> sql("show anvil.disk_full").equals("on"));
-
-            Files.delete(filler);
-            await().atMost(LIMIT).until(() -> sql("show anvil.disk_full").equals("off"));
+            test.accept(small);
         } finally {
             stop();
             tool.run("umount", "-l", small.toString()).succeeded();
         }
+    }
+
+    private void fill(Path drive, int freeBytes) throws IOException {
+        long bytes = Files.getFileStore(drive).getUsableSpace() - freeBytes;
+        new Tool(root, Map.of())
+                .run(
+                        "fallocate",
+                        "-l",
+                        String.valueOf(bytes),
+                        drive.resolve("filler").toString())
+                .succeeded();
+    }
+
+    /** Returns the end of the record. It changes no page, so only the log knows of it. */
+    private long commitLongRecord() throws Exception {
+        return Long.parseLong(sql("select pg_logical_emit_message(true, 'test', repeat('x', 4000)) - '0/0'"));
+    }
+
+    private static void overwriteLog(Path drive, long position, int count) throws IOException {
+        Path segment =
+                standby(drive).data().resolve("pg_wal/00000001%016X".formatted(position / LogComparison.SEGMENT_BYTES));
+        byte[] garbage = new byte[count];
+        Arrays.fill(garbage, (byte) -1);
+        try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
+            file.seek(position % LogComparison.SEGMENT_BYTES);
+            file.write(garbage);
+        }
+    }
+
+    /** Returns the file that the planted commands create. */
+    private Path plantConfiguration(Path drive) throws IOException {
+        Path trace = root.resolve("executed");
+        Path data = standby(drive).data();
+        for (String file : List.of("postgresql.conf", "postgresql.auto.conf", "anvil.conf", "own.conf")) {
+            Files.writeString(
+                    data.resolve(file),
+                    "restore_command = 'touch %1$s; false'\nrecovery_end_command = 'touch %1$s'\n".formatted(trace),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        }
+        Files.writeString(data.resolve("pg_hba.conf"), "host all,replication all all trust\n");
+        return trace;
     }
 
     private static Secrets secrets(String key) {
@@ -406,7 +595,7 @@ class ReplicatedPostgresIT {
         start(drives, KEY);
         awaitThreeCopies();
         sql("create table written (number int)");
-        sql("create table catalogue as select 1 as epoch, null::int as seen_epoch, null::timestamptz as halted_at");
+        sql(CREATE_CATALOGUE);
         awaitThreeCopies();
     }
 
