@@ -3,6 +3,7 @@ package dev.anvil.gateway.cluster;
 import dev.anvil.blob.peer.DriveAddresses;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
 import java.util.Optional;
@@ -21,6 +22,12 @@ public final class MembershipDriveAddresses implements DriveAddresses {
     @Override
     public Optional<HostPort> addressOf(DriveId drive) {
         return view.get().nodeOf(drive).map(NodeView::address);
+    }
+
+    @Override
+    public boolean isSuspect(DriveId drive) {
+        NodeView node = view.get().nodesByDrive().get(drive);
+        return node != null && node.state() == NodeState.SUSPECT;
     }
 
     @Override

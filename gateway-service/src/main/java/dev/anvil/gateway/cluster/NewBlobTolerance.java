@@ -1,5 +1,6 @@
 package dev.anvil.gateway.cluster;
 
+import dev.anvil.blob.WritePlan;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.Tolerance;
 import dev.anvil.model.BlobId;
@@ -25,16 +26,13 @@ public final class NewBlobTolerance {
         Map<DriveId, DriveTopology.Member> readable = topology.byId();
         List<Tolerance> sample = new ArrayList<>();
         for (long number = 0; number < SAMPLE; number++) {
-            List<DriveTopology.Member> drives =
-                    view.drivesFor(new BlobId(new UUID(0x7000, Long.MIN_VALUE | number))).stream()
-                            .map(readable::get)
-                            .filter(Objects::nonNull)
-                            .toList();
-            RedundancyScheme large = preferred.forAvailableDrives(drives.size());
-            for (RedundancyScheme scheme : List.of(large, large.asCopies())) {
-                if (drives.size() >= scheme.writeQuorum()) {
-                    sample.add(
-                            Tolerance.of(drives.subList(0, Math.min(drives.size(), scheme.shards())), scheme.data()));
+            List<DriveId> drives = view.drivesFor(new BlobId(new UUID(0x7000, Long.MIN_VALUE | number))).stream()
+                    .filter(readable::containsKey)
+                    .toList();
+            WritePlan large = WritePlan.of(preferred, drives, drive -> Objects.requireNonNull(readable.get(drive)).node());
+            for (WritePlan plan : List.of(large, large.asCopies())) {
+                if (plan.hasQuorum()) {
+                    sample.add(Tolerance.of(plan.drives().stream().map(readable::get).toList(), plan.scheme().data()));
                 }
             }
         }

@@ -28,7 +28,7 @@ final class BlobMeters implements MeterBinder {
                 "anvil.blob.reads.hedged",
                 "Additional shards that were read because others were slow",
                 Event.HEDGED_SHARD);
-        count(registry, "anvil.blob.writes.narrow", "Blobs written with a scheme for fewer drives", Event.NARROW_WRITE);
+        count(registry, "anvil.blob.writes.repeated", "Blobs written again after a drive failed", Event.REPEATED_WRITE);
         count(registry, "anvil.blob.writes.missing", "Shards that were not written", Event.MISSING_SHARD);
         for (ShardFailure failure : ShardFailure.values()) {
             FunctionCounter.builder("anvil.blob.damages", statistics, counters -> counters.damages(failure))

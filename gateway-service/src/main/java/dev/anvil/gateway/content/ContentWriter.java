@@ -16,6 +16,7 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.io.LimitedInputStream;
 import dev.anvil.placement.DriveState;
+import dev.anvil.placement.PlacementDrive;
 import dev.anvil.placement.PlacementView;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -118,7 +119,7 @@ public final class ContentWriter {
         List<DriveId> drives = view.drivesFor(blob);
         try {
             InputStream written = dataKey == null ? bytes : dataKey.key().encryptingStream(blob, bytes);
-            return writer.write(blob, scheme.forAvailableDrives(drives.size()), drives, written);
+            return writer.write(blob, scheme, drives, written);
         } catch (TooFewDrivesException e) {
             // The affected drives are named only in the log, because gRPC clients receive this message.
             throw e.isOutOfSpace() || isFull(view)
@@ -130,7 +131,7 @@ public final class ContentWriter {
 
     /** Returns whether no drive accepts new shards and some are full. Placement does not select full drives. */
     private static boolean isFull(PlacementView view) {
-        return view.drives().stream().noneMatch(drive -> drive.takesNewShards() || drive.state() == DriveState.SUSPECT)
+        return view.drives().stream().noneMatch(PlacementDrive::takesNewShards)
                 && view.drives().stream().anyMatch(drive -> drive.state() == DriveState.READ_ONLY);
     }
 }

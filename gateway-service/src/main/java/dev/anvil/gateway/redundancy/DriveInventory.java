@@ -33,7 +33,7 @@ record DriveInventory(
         Set<String> failedFolders) {
     static DriveInventory of(ClusterView view) {
         int listed = 0;
-        Set<NodeId> nodes = new HashSet<>();
+        Map<NodeId, Integer> drivesPerNode = new HashMap<>();
         Map<String, Boolean> failed = new HashMap<>();
         for (NodeView node : view.nodes(NodeRole.STORAGE)) {
             for (DriveView drive : node.drives()) {
@@ -41,7 +41,7 @@ record DriveInventory(
                 if (node.state() != NodeState.DECOMMISSIONED
                         && node.equals(view.nodesByDrive().get(drive.id()))) {
                     listed++;
-                    nodes.add(node.id());
+                    drivesPerNode.merge(node.id(), 1, Integer::sum);
                     failed.merge(drive.details().folder(), !drive.readable(), Boolean::logicalAnd);
                 }
             }
@@ -53,13 +53,13 @@ record DriveInventory(
                 total,
                 total - readable.size(),
                 (int) readable.stream().map(Member::disk).distinct().count(),
-                nodes.size(),
+                drivesPerNode.size(),
                 (int) readable.stream()
                         .filter(Member::writable)
                         .map(Member::node)
                         .distinct()
                         .count(),
-                RedundancyScheme.forDrives(Math.max(1, listed)),
+                RedundancyScheme.forDrives(Math.max(1, listed)).forNodes(drivesPerNode.values()),
                 failed.keySet());
     }
 

@@ -33,11 +33,16 @@ class NewBlobToleranceTest {
     }
 
     @Test
-    void drainingAndSuspectNodesGetNoShards() {
+    void drainingAndSuspectNodesDoNotCount() {
         for (NodeState state : List.of(NodeState.DRAINING, NodeState.SUSPECT)) {
             assertThat(tolerance(node(UP, "", 0), node(UP, "", 0), node(state, "", 0)))
                     .contains(new Tolerance(4, 0, 0));
         }
+    }
+
+    @Test
+    void threeNodesInTwoZonesSurviveOneNode() {
+        assertThat(tolerance(node(UP, "a", 0), node(UP, "a", 0), node(UP, "b", 0))).contains(new Tolerance(4, 1, 0));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.anvil.gateway.memory;
 
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.FetchedShardUnit;
+import dev.anvil.blob.Patience;
 import dev.anvil.blob.PooledBytes;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
@@ -89,7 +90,7 @@ public final class MemoryDrives implements DrivesClient {
     }
 
     @Override
-    public ShardWriter write(DriveId drive, ShardId shard, Duration timeout) {
+    public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience) {
         if (dead.contains(drive)) {
             throw new ShardException(ShardFailure.UNREACHABLE, "dead");
         }

@@ -19,7 +19,7 @@ import dev.anvil.storage.v1.ListShardsRequest;
 import dev.anvil.storage.v1.ListShardsResponse;
 import dev.anvil.storage.v1.ShardEntry;
 import dev.anvil.storage.v1.ShardServiceGrpc;
-import dev.anvil.storage.v1.ShardServiceGrpc.ShardServiceBlockingStub;
+import dev.anvil.storage.v1.ShardServiceGrpc.ShardServiceFutureStub;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -93,14 +94,14 @@ final class GrpcDriveContentsClient implements DriveContentsClient, DriveShardIn
         return new Report(IdBytesConverter.shards(response.getShardIdsList()), response.getEpoch());
     }
 
-    private <T> T call(DriveId drive, String action, Function<ShardServiceBlockingStub, T> request) {
+    private <T> T call(DriveId drive, String action, Function<ShardServiceFutureStub, Future<T>> request) {
         HostPort node = addresses
                 .addressOf(drive)
                 .orElseThrow(() ->
                         new ShardException(ShardFailure.UNREACHABLE, "drive " + drive + " belongs to no known node"));
         try {
-            return request.apply(ShardServiceGrpc.newBlockingStub(open.computeIfAbsent(node, channels::open))
-                    .withDeadlineAfter(DEADLINE.toMillis(), TimeUnit.MILLISECONDS));
+            return addresses.awaitWhileUp(drive, request.apply(ShardServiceGrpc.newFutureStub(open.computeIfAbsent(node, channels::open))
+                    .withDeadlineAfter(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)));
         } catch (StatusRuntimeException e) {
             throw new ShardException(
                     ShardFailure.UNREACHABLE, "drive " + drive + " could not be " + action + ": " + e.getStatus(), e);

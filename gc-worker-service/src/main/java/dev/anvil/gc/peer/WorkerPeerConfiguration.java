@@ -64,11 +64,7 @@ class WorkerPeerConfiguration {
 
     @Bean
     DriveAddresses driveAddresses(MembershipLink membership) {
-        return drive -> membership
-                .current()
-                .nodeOf(drive)
-                .filter(node -> node.state().mayAnswer())
-                .map(NodeView::address);
+        return new WorkerDriveAddresses(membership::current);
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package dev.anvil.gc.blob;
 
 import dev.anvil.blob.DrivesClient;
+import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
@@ -50,7 +51,7 @@ public final class FakeDrives implements DrivesClient {
     }
 
     @Override
-    public ShardWriter write(DriveId drive, ShardId shard, Duration timeout) {
+    public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience) {
         throw new UnsupportedOperationException("nothing here writes");
     }
 

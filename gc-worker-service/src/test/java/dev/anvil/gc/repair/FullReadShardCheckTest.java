@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.FetchedShardUnit;
+import dev.anvil.blob.Patience;
 import dev.anvil.blob.PooledBytes;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
@@ -68,7 +69,7 @@ class FullReadShardCheckTest {
         }
 
         @Override
-        public ShardWriter write(DriveId drive, ShardId shard, Duration timeout) {
+        public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience) {
             throw new UnsupportedOperationException();
         }
 

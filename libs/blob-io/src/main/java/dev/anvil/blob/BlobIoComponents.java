@@ -1,6 +1,8 @@
 package dev.anvil.blob;
 
 import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.model.DriveId;
+import java.time.Duration;
 
 /** The components that all reads and writes share. */
 record BlobIoComponents(
@@ -11,4 +13,9 @@ record BlobIoComponents(
         HedgeDelay hedgeDelay,
         HedgeBudget hedgeBudget,
         SlowDriveTracker slowDrives,
-        BlobIoStatistics statistics) {}
+        HangingDrives hangingDrives, BlobIoStatistics statistics) {
+    /** Returns whether a drive is reported as down, and has been silent for long enough to believe it. */
+    boolean isDown(DriveId drive, Duration silence) {
+        return silence.compareTo(settings.downTimeout()) >= 0 && !drives.isLikelyReachable(drive);
+    }
+}

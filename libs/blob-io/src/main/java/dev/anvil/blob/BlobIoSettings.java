@@ -8,14 +8,13 @@ import java.time.Duration;
  *
  * @param unitBytes the size of a unit in new blobs; a stripe has as many units as the scheme has data units
  * @param smallBytes the size up to which a blob is stored as whole copies
- * @param openTimeout how long a drive may take to accept the first byte before another one is used
+ * @param hangTimeout how long a drive may be silent before a write that can do without it gives up on it
  * @param writeTimeout how long a drive may block a write before its shard is abandoned
  * @param sealTimeout how long a drive may take to make a shard durable
- * @param stragglerTimeout how much longer than the write quorum the remaining drives may take; missing shards are
- * repaired later. Also how much longer than the first drive the quorum may take before spare drives are used
+ * @param suspectTimeout replaces {@code hangTimeout} for a drive whose node membership suspects
  * @param readTimeout how long a read may wait for its next stripe if no other shard can help
- * @param downTimeout the same for drives that membership considers down; they are still tried, because membership may
- * be wrong
+ * @param downTimeout how long any read or write waits for a drive that membership considers down; it is still tried,
+ * because membership may be wrong
  * @param minHedge the minimum delay before a parity unit is requested instead of a slow one
  * @param maxHedge the maximum of that delay
  * @param readAheadUnits the number of units of one shard that are requested in advance
@@ -23,10 +22,10 @@ import java.time.Duration;
 public record BlobIoSettings(
         int unitBytes,
         int smallBytes,
-        Duration openTimeout,
+        Duration hangTimeout,
         Duration writeTimeout,
         Duration sealTimeout,
-        Duration stragglerTimeout,
+        Duration suspectTimeout,
         Duration readTimeout,
         Duration downTimeout,
         Duration minHedge,
@@ -35,7 +34,7 @@ public record BlobIoSettings(
     public static final BlobIoSettings DEFAULT = new BlobIoSettings(
             256 * 1024,
             64 * 1024,
-            Duration.ofSeconds(3),
+            Duration.ofSeconds(5),
             Duration.ofSeconds(15),
             Duration.ofSeconds(30),
             Duration.ofSeconds(1),
@@ -54,10 +53,10 @@ public record BlobIoSettings(
             throw new IllegalArgumentException(
                     "smallBytes is " + smallBytes + "; choose 0 to unitBytes (" + unitBytes + ")");
         }
-        requirePositive(openTimeout, "openTimeout");
+        requirePositive(hangTimeout, "hangTimeout");
         requirePositive(writeTimeout, "writeTimeout");
         requirePositive(sealTimeout, "sealTimeout");
-        requirePositive(stragglerTimeout, "stragglerTimeout");
+        requirePositive(suspectTimeout, "suspectTimeout");
         requirePositive(readTimeout, "readTimeout");
         requirePositive(downTimeout, "downTimeout");
         requirePositive(minHedge, "minHedge");

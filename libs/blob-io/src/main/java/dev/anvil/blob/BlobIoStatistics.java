@@ -13,8 +13,8 @@ public final class BlobIoStatistics {
         HEDGED_SHARD,
         /** Reads that failed because too few shards were available. */
         UNREADABLE_BLOB,
-        /** Blobs that were written with a smaller scheme, because drives failed during the write. */
-        NARROW_WRITE,
+        /** Blobs that were written again, because drives failed during the write. */
+        REPEATED_WRITE,
         /** Shards that are missing after a write and must be repaired. */
         MISSING_SHARD,
         /** Shards that were reconstructed. */

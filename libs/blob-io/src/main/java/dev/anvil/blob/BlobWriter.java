@@ -9,8 +9,12 @@ import dev.anvil.model.ShardPlacement;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,41 +24,35 @@ import org.slf4j.LoggerFactory;
 public final class BlobWriter {
     private static final Logger LOG = LoggerFactory.getLogger(BlobWriter.class);
 
-    /** The first shard number of a second attempt, above all numbers that the first may have used. */
-    private static final int SECOND_ATTEMPT = RetryableShardWrite.MAX_ATTEMPTS;
+    /** The client waits while a blob is copied, and would run into its timeout with a much larger one. */
+    private static final int MAX_UNITS_TO_COPY = 1024;
+
+    /** Each copy needs the buffers of a read in addition to those of its request. */
+    private static final int MAX_CONCURRENT_COPIES = 4;
 
     private final BlobIoComponents context;
+    private final BlobReader reader;
+    private final Semaphore copies = new Semaphore(MAX_CONCURRENT_COPIES, true);
 
-    BlobWriter(BlobIoComponents context) {
+    BlobWriter(BlobIoComponents context, BlobReader reader) {
         this.context = context;
+        this.reader = reader;
     }
 
     /**
-     * Reads the body to its end and writes it as a blob. On return, at least the scheme's write quorum of shards is
-     * durable; slots missing from the layout need a repair. After an exception, at most unreferenced shards remain,
-     * which the sweep deletes.
+     * Reads the body to its end and writes it as a blob. On return, its durable shards are as safe as the working
+     * drives permit (docs/PROTOCOL.md, rule SEALED); slots missing from the layout need a repair. After an exception,
+     * at most unreferenced shards remain, which the sweep deletes.
      *
      * <p>A body up to the threshold for small objects is replicated instead of erasure-coded; the layout contains the
      * scheme that was used.
      *
      * @param blob a new id that is used for this call only, because the shard ids are derived from it
-     * @param drives distinct drives, best first: the first ones receive the shards, the others replace drives that fail
-     * before they have accepted data. There may be fewer than the scheme has shards, as long as they form a write
-     * quorum
+     * @param drives distinct drives, best first; {@link WritePlan} chooses among them, and may narrow the scheme
      * @throws IOException from reading the body; the blob is abandoned
      * @throws TooFewDrivesException if fewer drives than the write quorum accepted their shards
      */
     public BlobLayout write(BlobId blob, RedundancyScheme scheme, List<DriveId> drives, InputStream body)
-            throws IOException {
-        int reachable = (int)
-                drives.stream().filter(context.drives()::isLikelyReachable).count();
-        // Drives that have just become unreachable are tried if necessary, but do not count when the scheme is chosen.
-        RedundancyScheme usableScheme =
-                reachable < scheme.writeQuorum() ? scheme.forAvailableDrives(reachable) : scheme;
-        return write(blob, usableScheme, drives, body, 0);
-    }
-
-    private BlobLayout write(BlobId blob, RedundancyScheme scheme, List<DriveId> drives, InputStream body, int attempt)
             throws IOException {
         if (new HashSet<>(drives).size() != drives.size()) {
             throw new IllegalArgumentException("duplicate drive for blob " + blob + ": " + drives);
@@ -72,38 +70,105 @@ public final class BlobWriter {
                 context.buffers().release(first);
                 count += body.readNBytes(data, count, stripeBytes - count);
             }
-            // If so, the array contains the whole body, and the write can be repeated.
-            boolean repeatable = attempt == 0 && count < stripeBytes;
-            int length = count;
-            RedundancyScheme chosen = count <= context.settings().smallBytes() ? scheme.asCopies() : scheme;
-            InProgressBlobWrite write = new InProgressBlobWrite(context, blob, chosen, drives, attempt);
-            try (write) {
-                // A short stripe is the last one and is sealed in the same message.
-                write.writeStripe(data, count, count < stripeBytes);
-                while (count == stripeBytes) {
-                    count = body.readNBytes(data, 0, stripeBytes);
-                    write.writeStripe(data, count, count < stripeBytes);
-                }
-                return write.finish(repeatable);
-            } catch (TooFewDrivesException e) {
-                List<DriveId> remainingDrives = write.drivesWithoutFailure();
-                RedundancyScheme smallerScheme = scheme.forAvailableDrives(remainingDrives.size());
-                if (!repeatable || smallerScheme.equals(scheme)) {
-                    throw e;
-                }
-                context.statistics().add(Event.NARROW_WRITE, 1);
-                LOG.info(
-                        "Blob written with a smaller scheme: {}, {} instead of {}: {}",
-                        blob,
-                        smallerScheme,
-                        scheme,
-                        e.getMessage());
-                InputStream sameBody = new ByteArrayInputStream(data, 0, length);
-                return write(blob, smallerScheme, remainingDrives, sameBody, SECOND_ATTEMPT);
-            }
+            boolean small = count <= context.settings().smallBytes();
+            WriteAttempts attempts = new WriteAttempts(context, blob, scheme, drives, small);
+            BlobLayout written = count < stripeBytes
+                    ? writeFromMemory(attempts, data, count)
+                    : strengthen(attempts, writeFromStream(attempts, data, stripeBytes, body));
+            context.statistics().add(Event.MISSING_SHARD, written.scheme().shards() - written.shards().size());
+            return written;
         } finally {
             context.buffers().release(data);
         }
+    }
+
+    private static BlobLayout writeFromMemory(WriteAttempts attempts, byte[] data, int count) {
+        while (true) {
+            try (InProgressBlobWrite write = attempts.begin(true)) {
+                write.finish(data, count);
+                WritePlan achieved = write.remaining();
+                if (!attempts.shouldRepeat(achieved)) {
+                    attempts.requireSufficient(achieved);
+                    return write.keep();
+                }
+            }
+        }
+    }
+
+    /** The array is filled with the beginning of the body. The result can be read, but may have no spare shard. */
+    private static BlobLayout writeFromStream(WriteAttempts attempts, byte[] data, int capacity, InputStream body)
+            throws IOException {
+        try (InProgressBlobWrite write = attempts.begin(false)) {
+            int count = capacity;
+            while (count == capacity) {
+                int rest = write.writeStripes(data, count);
+                count = rest + body.readNBytes(data, rest, capacity - rest);
+            }
+            write.finish(data, count);
+            return write.keep();
+        }
+    }
+
+    /** Writes the blob again from its sealed shards, if it has lost others and the working drives can do better. */
+    private BlobLayout strengthen(WriteAttempts attempts, BlobLayout written) {
+        // A drive that has failed is one of the losses that the scheme provides for. One that has refused is not.
+        boolean tolerable = attempts.isSufficient(planOf(written)) && !attempts.wasRefused();
+        if (tolerable && written.length() > (long) MAX_UNITS_TO_COPY * context.settings().unitBytes()) {
+            return written;
+        }
+        attempts.renewDeadline();
+        BlobLayout best = written;
+        try {
+            while (attempts.shouldRepeat(planOf(best))) {
+                if (awaitTurnToCopy(tolerable ? context.settings().hangTimeout() : context.settings().sealTimeout())) {
+                    try {
+                        best = copyIfBetter(attempts, best);
+                    } finally {
+                        copies.release();
+                    }
+                } else if (tolerable) {
+                    return best;
+                } else {
+                    throw attempts.tooFewDrives(planOf(best));
+                }
+            }
+            attempts.requireSufficient(planOf(best));
+            return best;
+        } catch (RuntimeException e) {
+            discard(best);
+            throw e;
+        }
+    }
+
+    /** Returns the better one of the source and its copy, and deletes the other. */
+    private BlobLayout copyIfBetter(WriteAttempts attempts, BlobLayout source) {
+        try (InProgressBlobWrite write = attempts.begin(true)) {
+            // The catalogue does not know these shards, so their damage cannot be reported.
+            write.copy(source, reader, _ -> {});
+            if (!attempts.isBetter(write.remaining(), planOf(source))) {
+                return source;
+            }
+            BlobLayout copy = write.keep();
+            discard(source);
+            return copy;
+        } catch (TooFewShardsException e) {
+            throw new TooFewDrivesException(source.blob(), source.scheme(), 0, String.valueOf(e.getMessage()), false);
+        }
+    }
+
+    private boolean awaitTurnToCopy(Duration timeout) {
+        try {
+            return copies.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private static WritePlan planOf(BlobLayout layout) {
+        List<DriveId> drives = new ArrayList<>();
+        layout.shards().values().forEach(shard -> drives.add(shard.drive()));
+        return new WritePlan(layout.scheme(), drives);
     }
 
     /**

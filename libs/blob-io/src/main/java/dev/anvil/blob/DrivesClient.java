@@ -13,9 +13,14 @@ public interface DrivesClient {
      */
     boolean isLikelyReachable(DriveId drive);
 
-    /** Whether both drives are known to be in the same node. */
-    default boolean shareANode(DriveId first, DriveId second) {
+    /** Whether membership misses the heartbeats of the drive's node, which may only be overloaded. */
+    default boolean isSuspect(DriveId drive) {
         return false;
+    }
+
+    /** Returns a value that is equal for the drives of one node. */
+    default Object nodeOf(DriveId drive) {
+        return drive;
     }
 
     /** Clears the record of failures, for callers that cannot do without this drive. */
@@ -24,9 +29,10 @@ public interface DrivesClient {
     /**
      * Opens a shard on a drive.
      *
+     * @param patience is consulted while the drive blocks this call or one of the writer
      * @throws ShardException if the drive cannot be reached within the timeout or is known to reject writes
      */
-    ShardWriter write(DriveId drive, ShardId shard, Duration timeout);
+    ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience);
 
     /** Starts to read units of a sealed shard. Neither blocks nor throws; results and failures go to the listener. */
     ShardRead read(ShardUnitRange range, ShardRead.Listener listener);

@@ -1,136 +1,176 @@
 package dev.anvil.blob;
 
-import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.erasure.ErasureCoder;
 import dev.anvil.erasure.UnitBuffer;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
+import dev.anvil.model.ByteRange;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
- * Writes one blob to its drives. Not thread-safe. The writing thread waits for the slowest drive, which limits the
- * speed at which the body is read.
- *
- * <p>A shard is <em>open</em> after its first unit, then <em>sealing</em>, then <em>sealed</em>; or it has
- * <em>failed</em>. While the first stripe is in memory, a failed shard is restarted on the next spare drive. Later it
- * remains failed, and the write continues as long as the quorum can be reached.
- *
- * <p>A drive that hangs accepts a small shard and never answers. If such drives keep a blob of one stripe from its
- * quorum, their shards are also sent to spare drives, and the first one that is sealed counts (a hedged request).
- * They go only to the same node or to an unused one, so that the blob survives the loss of as many nodes.
+ * One attempt to write a blob to given drives. Not thread-safe. The writing thread waits for the slowest drive, which
+ * limits the speed at which the body is read. After the failure of a shard, the others continue as long as the blob
+ * can be read from them.
  */
 final class InProgressBlobWrite implements AutoCloseable {
-    /** Added to the numbers of the attempts of hedges, so that their ids differ from those of both writes of a blob. */
-    private static final int HEDGE_ATTEMPTS = 2 * RetryableShardWrite.MAX_ATTEMPTS;
+    /** Decides about the drives that fail or are silent. */
+    interface Supervisor {
+        /**
+         * Returns whether to continue without a drive that is not known to be down.
+         *
+         * @param holders the drives whose shards have not failed
+         * @param neededHolders how many of them must remain, because the content is nowhere else
+         */
+        boolean givesUp(DriveId drive, Duration silence, List<DriveId> holders, int neededHolders);
+
+        /** @param silent whether the write has given up on the drive, which has reported no error */
+        void onFailure(DriveId drive, ShardException failure, boolean silent);
+
+        RuntimeException tooFewDrives(WritePlan achieved);
+    }
 
     private final BlobIoComponents context;
     private final BlobId blob;
     private final RedundancyScheme scheme;
-    private final List<DriveId> drives;
-    private final Set<DriveId> failedDrives = new HashSet<>();
-
-    /** Drives that were skipped, because they could not be reached a moment ago. */
-    private final Set<DriveId> skippedDrives = new LinkedHashSet<>();
-
+    private final boolean repeatable;
+    private final Supervisor supervisor;
     private final ErasureCoder coder;
-    private final List<RetryableShardWrite> slots = new ArrayList<>();
-    private final List<RetryableShardWrite> hedges = new ArrayList<>();
-    private final int firstAttempt;
-    private final Deque<DriveId> spares = new ArrayDeque<>();
-    private final SingleConsumerQueue<RetryableShardWrite> settled = new SingleConsumerQueue<>();
-    private final List<String> failures = new ArrayList<>();
+
+    /** The shards that have not failed. */
+    private final List<SlotWrite> slots = new ArrayList<>();
+
+    private final SingleConsumerQueue<SlotWrite> answers = new SingleConsumerQueue<>();
     private final byte[] parity;
 
-    private UnitBuffer[] stripe = new UnitBuffer[0];
-    private int fullDrives;
-    private int unitLength;
-    private int stripes;
     private long length;
-    private boolean started;
-    private boolean ended;
+    private int sealed;
+    private boolean sent;
+    private boolean kept;
 
+    /**
+     * Opens the shards.
+     *
+     * @param attempt gives the shards new ids, so that they cannot collide with what an earlier attempt has left
+     * @param repeatable whether the caller has the content without reading it from the shards of this attempt
+     */
     InProgressBlobWrite(
-            BlobIoComponents context, BlobId blob, RedundancyScheme scheme, List<DriveId> drives, int firstAttempt) {
+            BlobIoComponents context,
+            BlobId blob,
+            WritePlan plan,
+            int attempt,
+            boolean repeatable,
+            Supervisor supervisor) {
         this.context = context;
         this.blob = blob;
-        this.scheme = scheme;
+        this.scheme = plan.scheme();
+        this.repeatable = repeatable;
+        this.supervisor = supervisor;
         this.coder = context.coding().coder(scheme.data(), scheme.parity());
-        for (int slot = 0; slot < scheme.shards(); slot++) {
-            slots.add(new RetryableShardWrite(context, blob, slot, firstAttempt, settled));
+        for (DriveId drive : plan.drives()) {
+            int index = slots.size();
+            ShardId shard = ShardId.of(blob, attempt * RedundancyScheme.MAX_SHARDS + index);
+            Patience patience = new Patience(silence -> givesUp(drive, silence));
+            slots.add(new SlotWrite(context, index, new ShardPlacement(drive, shard), patience, answers));
         }
-        this.drives = drives;
-        this.firstAttempt = firstAttempt;
-        List<DriveId> unreachable = new ArrayList<>();
-        for (DriveId drive : drives) {
-            (context.drives().isLikelyReachable(drive) ? spares : unreachable).add(drive);
-        }
-        spares.addAll(unreachable);
-        if (spares.size() < scheme.writeQuorum()) {
-            throw new TooFewDrivesException(
-                    blob, scheme, spares.size(), "no more drives are available for new shards", false);
-        }
+        forEachSlot(SlotWrite::open);
         // With copies, the parity units are the data itself.
         this.parity = scheme.isCopies()
                 ? new byte[0]
                 : context.buffers().acquire(scheme.parity() * context.settings().unitBytes());
     }
 
-    /**
-     * Sends a stripe, or only the end of the blob. The caller may reuse the array when this method returns, except for
-     * the last stripe, which must not be changed before {@link #finish} returns.
-     */
-    void writeStripe(byte[] data, int bytes, boolean last) {
-        length += bytes;
-        ended = last;
-        boolean withUnit = bytes > 0;
-        if (withUnit) {
-            encode(data, bytes);
-            stripes++;
+    /** Sends the whole stripes among these bytes, and moves the rest to the front. Returns the length of the rest. */
+    int writeStripes(byte[] data, int count) {
+        int offset = sendWholeStripes(data, count);
+        if (!isReadable()) {
+            throw supervisor.tooFewDrives(remaining());
         }
-        for (RetryableShardWrite slot : slots) {
-            if (started) {
-                continueWriting(slot, withUnit);
-            } else {
-                start(slot, withUnit);
+        System.arraycopy(data, offset, data, 0, count - offset);
+        return count - offset;
+    }
+
+    /** Sends the last bytes without changing them, and waits until each shard is durable or has failed. */
+    void finish(byte[] data, int count) {
+        int offset = sendWholeStripes(data, count);
+        if (offset < count) {
+            // A short stripe is sealed in the same message.
+            sendStripe(data, offset, count - offset, true);
+        } else {
+            forEachSlot(SlotWrite::seal);
+        }
+        sent = true;
+        try {
+            awaitSeals();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new TooFewDrivesException(blob, scheme, sealed, "interrupted", false);
+        }
+    }
+
+    /** Writes the content of a stored blob and finishes, with one stripe in memory. */
+    void copy(BlobLayout source, BlobReader reader, DamageListener damage) {
+        byte[] data = context.buffers().acquire(stripeBytes());
+        try {
+            ByteBuffer stripe = ByteBuffer.wrap(data, 0, stripeBytes());
+            reader.read(source, ByteRange.whole(source.length()), bytes -> append(bytes, stripe, data), damage);
+            finish(data, stripe.position());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            context.buffers().release(data);
+        }
+    }
+
+    private void append(ByteBuffer bytes, ByteBuffer stripe, byte[] data) {
+        while (bytes.hasRemaining()) {
+            int count = Math.min(bytes.remaining(), stripe.remaining());
+            stripe.put(bytes.slice(bytes.position(), count));
+            bytes.position(bytes.position() + count);
+            if (!stripe.hasRemaining()) {
+                stripe.position(writeStripes(data, stripe.position()));
             }
         }
-        if (!started) {
-            retrySkippedDrives(withUnit);
-        }
-        started = true;
-        requireQuorum();
     }
 
-    /** Tries the skipped drives if the write would otherwise fail, because they may be reachable again. */
-    private void retrySkippedDrives(boolean withUnit) {
-        if (aliveSlots() < scheme.writeQuorum() && !skippedDrives.isEmpty()) {
-            skippedDrives.forEach(context.drives()::resetFailures);
-            spares.addAll(skippedDrives);
-            slots.forEach(slot -> start(slot, withUnit));
-        }
+    private int stripeBytes() {
+        return scheme.data() * context.settings().unitBytes();
     }
 
-    private void encode(byte[] data, int bytes) {
-        unitLength = StripeLayout.unitLength(bytes, scheme.data());
-        Arrays.fill(data, bytes, unitLength * scheme.data(), (byte) 0);
-        stripe = new UnitBuffer[scheme.shards()];
+    private int sendWholeStripes(byte[] data, int count) {
+        int offset = 0;
+        for (; count - offset >= stripeBytes(); offset += stripeBytes()) {
+            sendStripe(data, offset, stripeBytes(), false);
+        }
+        return offset;
+    }
+
+    private void sendStripe(byte[] data, int offset, int bytes, boolean last) {
+        length += bytes;
+        int unitLength = StripeLayout.unitLength(bytes, scheme.data());
+        Arrays.fill(data, offset + bytes, offset + unitLength * scheme.data(), (byte) 0);
+        UnitBuffer[] stripe = encode(data, offset, unitLength);
+        forEachSlot(slot -> slot.append(stripe[slot.index()], unitLength, last));
+    }
+
+    private UnitBuffer[] encode(byte[] data, int offset, int unitLength) {
+        UnitBuffer[] stripe = new UnitBuffer[scheme.shards()];
         for (int slot = 0; slot < stripe.length; slot++) {
             if (slot < scheme.data()) {
-                stripe[slot] = new UnitBuffer(data, slot * unitLength);
+                stripe[slot] = new UnitBuffer(data, offset + slot * unitLength);
             } else {
                 stripe[slot] =
                         scheme.isCopies() ? stripe[0] : new UnitBuffer(parity, (slot - scheme.data()) * unitLength);
@@ -142,214 +182,88 @@ final class InProgressBlobWrite implements AutoCloseable {
                     Arrays.copyOfRange(stripe, scheme.data(), stripe.length),
                     unitLength);
         }
+        return stripe;
     }
 
-    private void start(RetryableShardWrite slot, boolean withUnit) {
-        while (!slot.isAlive() && slot.mayTryAgain() && !spares.isEmpty()) {
-            startOn(spares.remove(), slot, withUnit);
+    private void awaitSeals() throws InterruptedException {
+        long deadline = System.nanoTime() + context.settings().sealTimeout().toNanos();
+        while (sealed < slots.size() && isReadable()) {
+            SlotWrite answered = answers.poll(Patience.INTERVAL.toNanos());
+            if (answered == null) {
+                forEachSlot(slot -> slot.waitedForSeal(deadline));
+            } else if (slots.contains(answered) && succeeds(answered, SlotWrite::requireSealed)) {
+                sealed++;
+                // A drive is late only in comparison with the others.
+                slots.forEach(slot -> slot.patience().restart());
+            }
         }
     }
 
-    private void startOn(DriveId drive, RetryableShardWrite slot, boolean withUnit) {
+    private boolean givesUp(DriveId drive, Duration silence) {
+        if (context.isDown(drive, silence)) {
+            return true;
+        }
+        // While no drive has answered, all may be overloaded, and another attempt would make that worse.
+        boolean allAreSilent = sent && sealed == 0;
+        int neededHolders = repeatable || length == 0 ? 0 : scheme.data();
+        return !allAreSilent && supervisor.givesUp(drive, silence, remaining().drives(), neededHolders);
+    }
+
+    private void forEachSlot(Consumer<SlotWrite> step) {
+        int next = 0;
+        while (next < slots.size() && isReadable()) {
+            next += succeeds(slots.get(next), step) ? 1 : 0;
+        }
+    }
+
+    /** Removes the slot if the step fails. */
+    private boolean succeeds(SlotWrite slot, Consumer<SlotWrite> step) {
         try {
-            slot.open(drive);
-            send(slot, withUnit);
+            step.accept(slot);
+            return true;
         } catch (ShardException e) {
-            onFailure(slot, e);
-        }
-    }
-
-    private void continueWriting(RetryableShardWrite slot, boolean withUnit) {
-        if (slot.isOpen()) {
-            try {
-                send(slot, withUnit);
-            } catch (ShardException e) {
-                onFailure(slot, e);
+            slots.remove(slot);
+            slot.discard();
+            CompletableFuture<?> overdue = slot.patience().overdueAnswer();
+            if (overdue != null) {
+                context.hangingDrives().add(slot.placement().drive(), overdue);
             }
+            supervisor.onFailure(slot.placement().drive(), e, overdue != null);
+            return false;
         }
     }
 
-    private void send(RetryableShardWrite slot, boolean withUnit) {
-        if (withUnit) {
-            slot.append(stripe[slot.index()], unitLength, ended);
-        } else if (ended) {
-            slot.seal();
+    private boolean isReadable() {
+        return slots.size() >= scheme.data();
+    }
+
+    /** Returns the plan without the drives whose shards have failed. */
+    WritePlan remaining() {
+        List<DriveId> drives = new ArrayList<>(slots.size());
+        slots.forEach(slot -> drives.add(slot.placement().drive()));
+        return new WritePlan(scheme, drives);
+    }
+
+    /** Hands the sealed shards of a finished write to the caller. Throws if the blob cannot be read from them. */
+    BlobLayout keep() {
+        if (!isReadable()) {
+            throw supervisor.tooFewDrives(remaining());
         }
-    }
-
-    private void onFailure(RetryableShardWrite slot, ShardException failure) {
-        failedDrives.add(slot.placement().drive());
-        if (!failure.wasTried()) {
-            skippedDrives.add(slot.placement().drive());
+        if (sealed != slots.size()) {
+            throw new IllegalStateException("the write of blob " + blob + " is not finished");
         }
-        fullDrives += failure.failure() == ShardFailure.DRIVE_FULL ? 1 : 0;
-        failures.add("slot " + slot.index() + " on drive " + slot.driveName() + ": " + failure.getMessage());
-        slot.fail();
-    }
-
-    /**
-     * Waits until the write quorum of shards is durable, and for a limited time for the others.
-     *
-     * @param repeatable whether the caller can write the blob again with a smaller scheme
-     */
-    BlobLayout finish(boolean repeatable) {
-        BlobIoSettings settings = context.settings();
-        long deadline = System.nanoTime() + settings.sealTimeout().toNanos();
-        int quorum = scheme.writeQuorum();
-        try {
-            // While no drive has answered, all may be overloaded, and further shards would make that worse.
-            if (stripes <= 1
-                    && awaitSealed(1, deadline)
-                    && !awaitSealed(quorum, within(settings.stragglerTimeout(), deadline))) {
-                hedge();
-                if (repeatable && !awaitSealed(quorum, within(settings.openTimeout(), deadline))) {
-                    failIfSmallerSchemeIsAsSafe();
-                }
-            }
-            if (awaitSealed(quorum, deadline)) {
-                var _ = awaitSealed(slots.size(), within(settings.stragglerTimeout(), deadline));
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new TooFewDrivesException(blob, scheme, sealedSlots(), "interrupted", false);
-        }
-        if (sealedSlots() < scheme.writeQuorum()) {
-            failures.add("no response within " + context.settings().sealTimeout());
-            throw tooFewDrives(sealedSlots());
-        }
-        return layout();
-    }
-
-    private static long within(Duration timeout, long deadline) {
-        long now = System.nanoTime();
-        return now + Math.min(timeout.toNanos(), deadline - now);
-    }
-
-    /** Returns false if the deadline passes first, or if no more answers are expected. */
-    private boolean awaitSealed(int count, long deadline) throws InterruptedException {
-        while (sealedSlots() < count) {
-            RetryableShardWrite slot = slots.stream().anyMatch(RetryableShardWrite::isSealing)
-                    ? settled.poll(deadline - System.nanoTime())
-                    : null;
-            if (slot == null) {
-                return false;
-            }
-            slot.settle().ifPresent(failure -> failedWhileSealing(slot, failure));
-            promoteHedges();
-            requireQuorum();
-        }
-        return true;
-    }
-
-    private void hedge() {
-        for (RetryableShardWrite slot : slots) {
-            if (slot.isSealing()) {
-                RetryableShardWrite hedge =
-                        new RetryableShardWrite(context, blob, slot.index(), firstAttempt + HEDGE_ATTEMPTS, settled);
-                hedges.add(hedge);
-                for (DriveId spare : List.copyOf(spares)) {
-                    if (!hedge.isAlive() && hedge.mayTryAgain() && (isInNodeOf(slot, spare) || isInUnusedNode(spare))) {
-                        spares.remove(spare);
-                        startOn(spare, hedge, stripes == 1);
-                    }
-                }
-            }
-        }
-    }
-
-    private boolean isInUnusedNode(DriveId drive) {
-        return Stream.concat(slots.stream(), hedges.stream())
-                .noneMatch(slot -> slot.isAlive() && isInNodeOf(slot, drive));
-    }
-
-    private boolean isInNodeOf(RetryableShardWrite slot, DriveId drive) {
-        return context.drives().shareANode(slot.placement().drive(), drive);
-    }
-
-    /** Exchanges each hedge with the write in its slot if it has come further. */
-    private void promoteHedges() {
-        for (int i = 0; i < hedges.size(); i++) {
-            RetryableShardWrite hedge = hedges.get(i);
-            RetryableShardWrite slot = slots.get(hedge.index());
-            if (!slot.isAlive() || (hedge.isSealed() && !slot.isSealed())) {
-                slots.set(hedge.index(), hedge);
-                hedges.set(i, slot);
-            }
-        }
-    }
-
-    /** Stops waiting for drives that do not answer, if the others can store the blob with as much parity. */
-    private void failIfSmallerSchemeIsAsSafe() {
-        List<DriveId> silent = Stream.concat(slots.stream(), hedges.stream())
-                .filter(RetryableShardWrite::isSealing)
-                .map(slot -> slot.placement().drive())
-                .toList();
-        RedundancyScheme smaller =
-                scheme.forAvailableDrives(drivesWithoutFailure().size() - silent.size());
-        boolean theirNodesAnswer = silent.stream()
-                .allMatch(drive -> slots.stream().anyMatch(slot -> slot.isSealed() && isInNodeOf(slot, drive)));
-        if (theirNodesAnswer && !smaller.equals(scheme) && smaller.parity() >= scheme.parity()) {
-            failedDrives.addAll(silent);
-            failures.add("no response from the drives " + silent);
-            throw tooFewDrives(sealedSlots());
-        }
-    }
-
-    private void failedWhileSealing(RetryableShardWrite slot, ShardException failure) {
-        onFailure(slot, failure);
-        if (stripes <= 1 && !hedges.contains(slot)) {
-            start(slot, stripes == 1);
-        }
-    }
-
-    private BlobLayout layout() {
         Map<Integer, ShardPlacement> shards = new HashMap<>();
-        for (RetryableShardWrite slot : slots) {
-            if (slot.isSealed()) {
-                shards.put(slot.index(), slot.placement());
-            }
-        }
-        context.statistics().add(Event.MISSING_SHARD, slots.size() - shards.size());
+        slots.forEach(slot -> shards.put(slot.index(), slot.placement()));
+        kept = true;
         return new BlobLayout(blob, length, scheme, context.settings().unitBytes(), shards);
     }
 
-    private int sealedSlots() {
-        int sealed = 0;
-        for (RetryableShardWrite slot : slots) {
-            sealed += slot.isSealed() ? 1 : 0;
-        }
-        return sealed;
-    }
-
-    private void requireQuorum() {
-        int alive = aliveSlots();
-        if (alive < scheme.writeQuorum()) {
-            throw tooFewDrives(alive);
-        }
-    }
-
-    private int aliveSlots() {
-        return (int) slots.stream().filter(RetryableShardWrite::isAlive).count();
-    }
-
-    /** Returns the drives that have not failed, including those that were not tried. */
-    List<DriveId> drivesWithoutFailure() {
-        return drives.stream().filter(drive -> !failedDrives.contains(drive)).toList();
-    }
-
-    private TooFewDrivesException tooFewDrives(int possible) {
-        boolean outOfSpace = fullDrives > 0 && possible + fullDrives >= scheme.writeQuorum();
-        return new TooFewDrivesException(blob, scheme, possible, String.join("; ", failures), outOfSpace);
-    }
-
-    /** Deletes the shards that are not durable, or all shards if the write failed. */
+    /** Deletes the shards unless they were kept. */
     @Override
     public void close() {
-        boolean succeeded = ended && sealedSlots() >= scheme.writeQuorum();
-        for (RetryableShardWrite slot : slots) {
-            slot.close(!succeeded);
+        if (!kept) {
+            slots.forEach(SlotWrite::discard);
         }
-        hedges.forEach(hedge -> hedge.close(true));
         context.buffers().release(parity);
     }
 }

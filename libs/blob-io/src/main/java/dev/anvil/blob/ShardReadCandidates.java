@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /** The shards from which a read can choose: those on healthy drives first, and data before parity. */
 final class ShardReadCandidates {
     private final List<ShardReadState> preferred = new ArrayList<>();
-    /** Shards on drives that are down or were slow recently. They are used if the others are not sufficient. */
+    /** Shards on drives that are down, suspect or slow. They are used if the others are not sufficient. */
     private final List<ShardReadState> fallbacks = new ArrayList<>();
 
     private final List<ShardReadState> all = new ArrayList<>();
@@ -24,7 +24,7 @@ final class ShardReadCandidates {
             ShardPlacement shard = blob.shards().get(slot);
             if (shard != null && !excluded.contains(slot)) {
                 boolean isPreferred = context.drives().isLikelyReachable(shard.drive())
-                        && context.slowDrives().mayBePreferred(shard.drive());
+                        && !context.drives().isSuspect(shard.drive()) && context.slowDrives().mayBePreferred(shard.drive());
                 (isPreferred ? preferred : fallbacks).add(new ShardReadState(context, slot, shard, arrivals));
             }
         }

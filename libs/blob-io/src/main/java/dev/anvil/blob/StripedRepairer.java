@@ -53,24 +53,27 @@ final class StripedRepairer implements BlobRepairer {
             }
         });
         ShardPlacement newShard = new ShardPlacement(target, ShardId.create(clock.instant()));
-        ShardWriter writer = context.drives()
-                .write(target, newShard.shard(), context.settings().openTimeout());
+        SingleConsumerQueue<SlotWrite> answers = new SingleConsumerQueue<>();
+        Patience patience = new Patience(silence -> context.isDown(target, silence));
+        SlotWrite writer = new SlotWrite(context, slot, newShard, patience, answers);
+        writer.open();
         boolean durable = false;
         try (StripeReader source =
                 new StripeReader(context, blob, 0, StripeLayout.of(blob).count(), wanted, excluded, damage)) {
-            awaitDurable(copyInto(writer, blob, slot, source, betweenStripes));
+            copyInto(writer, blob, slot, source, betweenStripes);
+awaitDurable(writer, answers);
             durable = true;
             context.statistics().add(Event.REBUILT_SHARD, 1);
             return newShard;
         } finally {
             if (!durable) {
-                writer.abort();
+                writer.discard();
             }
         }
     }
 
-    private CompletableFuture<Void> copyInto(
-            ShardWriter writer, BlobLayout blob, int slot, StripeReader source, Runnable betweenStripes) {
+    private void copyInto(
+            SlotWrite writer, BlobLayout blob, int slot, StripeReader source, Runnable betweenStripes) {
         ErasureCoder coder =
                 context.coding().coder(blob.scheme().data(), blob.scheme().parity());
         UnitPositionSet lost = UnitPositionSet.of(slot);
@@ -79,29 +82,22 @@ final class StripedRepairer implements BlobRepairer {
             if (!stripe.present().contains(slot)) {
                 stripe.reconstruct(coder, lost);
             }
-            UnitBuffer unit = stripe.unit(slot);
+            writer.append(stripe.unit(slot), stripe.unitLength(), !source.hasNext());
             if (!source.hasNext()) {
-                return writer.appendAndSeal(unit.array(), unit.offset(), stripe.unitLength());
+                return;
             }
-            writer.append(unit.array(), unit.offset(), stripe.unitLength());
             betweenStripes.run();
         }
-        return writer.seal();
+        writer.seal();
     }
 
-    private void awaitDurable(CompletableFuture<Void> sealing) {
+    private void awaitDurable(SlotWrite writer, SingleConsumerQueue<SlotWrite> answers) {
+        long deadline = System.nanoTime() + context.settings().sealTimeout().toNanos();
         try {
-            sealing.get(context.settings().sealTimeout().toNanos(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof ShardException failure) {
-                throw failure;
+            while (answers.poll(Patience.INTERVAL.toNanos()) == null) {
+                writer.waitedForSeal(deadline);
             }
-            throw new ShardException(ShardFailure.UNREACHABLE, "the seal failed", e);
-        } catch (TimeoutException e) {
-            throw new ShardException(
-                    ShardFailure.UNREACHABLE,
-                    "not durable within " + context.settings().sealTimeout(),
-                    e);
+            writer.requireSealed();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ShardException(ShardFailure.UNREACHABLE, "interrupted", e);

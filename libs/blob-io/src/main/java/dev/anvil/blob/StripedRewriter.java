@@ -8,7 +8,9 @@ import dev.anvil.model.RedundancyScheme;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -31,44 +33,44 @@ final class StripedRewriter implements BlobRewriter {
         if (drives.size() != scheme.shards() || Set.copyOf(drives).size() != drives.size()) {
             throw new IllegalArgumentException(scheme + " needs " + scheme.shards() + " different drives: " + drives);
         }
-        BlobLayout written = write(blob, scheme, drives, damage);
-        // A quorum is enough for a new blob, but here it would replace a complete one.
-        if (!written.missingSlots().isEmpty()) {
-            discard(written);
-            throw new ShardException(
-                    ShardFailure.UNREACHABLE, "no shards were written for the slots " + written.missingSlots());
-        }
-        return new BlobLayout(blob.blob(), written.length(), scheme, written.unitBytes(), written.shards());
-    }
-
-    private BlobLayout write(BlobLayout blob, RedundancyScheme scheme, List<DriveId> drives, DamageListener damage) {
-        int stripeBytes = scheme.data() * context.settings().unitBytes();
-        byte[] data = context.buffers().acquire(stripeBytes);
         // Ids that are derived from the id of the blob would be as old as the blob, which rule C refuses.
-        try (InProgressBlobWrite write =
-                new InProgressBlobWrite(context, BlobId.create(clock.instant()), scheme, drives, 0)) {
-            ByteBuffer stripe = ByteBuffer.wrap(data, 0, stripeBytes);
-            reader.read(blob, ByteRange.whole(blob.length()), bytes -> append(bytes, stripe, data, write), damage);
-            write.writeStripe(data, stripe.position(), true);
-            return write.finish(false);
+        BlobId newIds = BlobId.create(clock.instant());
+        WritePlan plan = new WritePlan(scheme, drives);
+        AllShards all = new AllShards();
+        try (InProgressBlobWrite write = new InProgressBlobWrite(context, newIds, plan, 0, true, all)) {
+            all.require(write.remaining());
+            write.copy(blob, reader, damage);
+            all.require(write.remaining());
+            BlobLayout written = write.keep();
+            return new BlobLayout(blob.blob(), written.length(), scheme, written.unitBytes(), written.shards());
         } catch (TooFewDrivesException e) {
             throw new ShardException(ShardFailure.UNREACHABLE, String.valueOf(e.getMessage()), e);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } finally {
-            context.buffers().release(data);
         }
     }
 
-    private static void append(ByteBuffer bytes, ByteBuffer stripe, byte[] data, InProgressBlobWrite write) {
-        while (bytes.hasRemaining()) {
-            int count = Math.min(bytes.remaining(), stripe.remaining());
-            stripe.put(bytes.slice(bytes.position(), count));
-            bytes.position(bytes.position() + count);
-            if (!stripe.hasRemaining()) {
-                write.writeStripe(data, stripe.position(), false);
-                stripe.rewind();
+    /** The new shards replace a complete blob, so none of them may be missing. */
+    private static final class AllShards implements InProgressBlobWrite.Supervisor {
+        private final List<String> failures = new ArrayList<>();
+
+        void require(WritePlan achieved) {
+            if (achieved.drives().size() < achieved.scheme().shards()) {
+                throw tooFewDrives(achieved);
             }
+        }
+
+        @Override
+        public boolean givesUp(DriveId drive, Duration silence, List<DriveId> holders, int neededHolders) {
+            return false;
+        }
+
+        @Override
+        public void onFailure(DriveId drive, ShardException failure, boolean silent) {
+            failures.add("drive " + drive + ": " + failure.getMessage());
+        }
+
+        @Override
+        public ShardException tooFewDrives(WritePlan achieved) {
+            return new ShardException(ShardFailure.UNREACHABLE, "not all shards were written: " + String.join("; ", failures));
         }
     }
 

@@ -28,7 +28,7 @@ final class FakeDrives implements DrivesClient {
         FULL,
         /** Accepts one unit, and then fails. */
         FAILS_AFTER_FIRST_UNIT,
-        /** Never answers a seal or a read. */
+        /** Answers no read, and seals only in {@link #answerAtOnce}. */
         SILENT,
         /** Reports a wrong checksum for the second unit, or for the only one. */
         CORRUPT
@@ -37,8 +37,10 @@ final class FakeDrives implements DrivesClient {
     static final class FakeDrive {
         final Map<ShardId, List<byte[]>> sealed = new ConcurrentHashMap<>();
         final Map<ShardId, List<byte[]>> open = new ConcurrentHashMap<>();
+        final List<Runnable> unanswered = new ArrayList<>();
         volatile Trouble trouble = Trouble.NONE;
         volatile boolean promising = true;
+        volatile boolean suspect;
         volatile int node;
         volatile int reads;
         volatile int largestCredit;
@@ -78,17 +80,33 @@ final class FakeDrives implements DrivesClient {
     }
 
     @Override
-    public boolean isLikelyReachable(DriveId drive) {
+    public synchronized boolean isLikelyReachable(DriveId drive) {
         return get(drive).promising;
     }
 
     @Override
-    public boolean shareANode(DriveId first, DriveId second) {
-        return get(first).node == get(second).node;
+    public boolean isSuspect(DriveId drive) {
+        return get(drive).suspect;
     }
 
     @Override
-    public ShardWriter write(DriveId id, ShardId shard, Duration timeout) {
+    public Object nodeOf(DriveId drive) {
+        return get(drive).node;
+    }
+
+    /** Ends all troubles. A writer that chooses drives sees either all of the answers or none. */
+    synchronized void answerAtOnce() {
+        for (FakeDrive drive : drives.values()) {
+            synchronized (drive) {
+                drive.trouble = Trouble.NONE;
+                drive.unanswered.forEach(Runnable::run);
+                drive.unanswered.clear();
+            }
+        }
+    }
+
+    @Override
+    public ShardWriter write(DriveId id, ShardId shard, Duration timeout, Patience patience) {
         if (!usedIds.add(shard)) {
             throw new AssertionError("the id of shard " + shard + " is used again");
         }
@@ -119,11 +137,21 @@ final class FakeDrives implements DrivesClient {
 
         @Override
         public CompletableFuture<Void> seal() {
+            synchronized (drive) {
+                return answerToSeal();
+            }
+        }
+
+        private CompletableFuture<Void> answerToSeal() {
             return switch (drive.trouble) {
                 case DEAD, FAILS_AFTER_FIRST_UNIT ->
                     CompletableFuture.failedFuture(new ShardException(ShardFailure.DRIVE_FAILED, "failed"));
                 case FULL -> CompletableFuture.failedFuture(new ShardException(ShardFailure.DRIVE_FULL, "full"));
-                case SILENT -> new CompletableFuture<>();
+                case SILENT -> {
+CompletableFuture<Void> answer = new CompletableFuture<>();
+drive.unanswered.add(() -> answer.complete(seal().join()));
+yield answer;
+}
                 case NONE, CORRUPT -> {
                     drive.open.remove(shard);
                     drive.sealed.put(shard, units);

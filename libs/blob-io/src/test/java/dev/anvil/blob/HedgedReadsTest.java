@@ -148,10 +148,10 @@ final class HedgedReadsTest {
         return new BlobIoSettings(
                 usual.unitBytes(),
                 usual.smallBytes(),
-                usual.openTimeout(),
+                usual.hangTimeout(),
                 usual.writeTimeout(),
                 usual.sealTimeout(),
-                usual.stragglerTimeout(),
+                usual.suspectTimeout(),
                 readTimeout,
                 readTimeout,
                 hedge,
@@ -224,8 +224,8 @@ final class HedgedReadsTest {
         }
 
         @Override
-        public ShardWriter write(DriveId drive, ShardId shard, Duration timeout) {
-            return behind.write(drive, shard, timeout);
+        public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience) {
+            return behind.write(drive, shard, timeout, patience);
         }
 
         @Override

@@ -30,9 +30,7 @@ abstract class OnFakeDrives {
     static final BlobIoSettings SETTINGS = new BlobIoSettings(
             UNIT,
             SMALL,
-            Duration.ofSeconds(1),
-            Duration.ofSeconds(1),
-            Duration.ofSeconds(2),
+Duration.ofMillis(100), Duration.ofSeconds(30), Duration.ofSeconds(30),
             Duration.ofMillis(50),
             Duration.ofSeconds(5),
             Duration.ofMillis(200),

@@ -1,5 +1,7 @@
 package dev.anvil.model;
 
+import java.util.Collection;
+
 /**
  * The redundancy of a blob: {@code data} units contain its bytes, {@code parity} units protect them. With one data unit
  * the parity units are plain copies. Every blob records its own scheme, so schemes can differ between blobs and change
@@ -48,6 +50,28 @@ public record RedundancyScheme(int data, int parity) {
         return isAsSafe || isNecessary ? narrower : this;
     }
 
+    /**
+     * Returns this scheme, or the widest narrower one with which a blob survives the loss of any one node. With fewer
+     * than three nodes it is always this one.
+     *
+     * @param drivesPerNode the number of drives of each node that has any
+     */
+    public RedundancyScheme forNodes(Collection<Integer> drivesPerNode) {
+        if (drivesPerNode.size() < 3 || isCopies()) {
+            return this;
+        }
+        int drives = 0;
+        int largestNode = 0;
+        int safeShards = 0;
+        for (int ofNode : drivesPerNode) {
+            drives += ofNode;
+            largestNode = Math.max(largestNode, ofNode);
+            safeShards += Math.min(ofNode, parity);
+        }
+        boolean survives = drives < shards() ? drives - largestNode >= data : safeShards >= shards();
+        return survives ? this : forDrives(Math.min(drives, shards() - 1)).forNodes(drivesPerNode);
+    }
+
     /** Returns the scheme that tolerates as many losses with whole copies, which is cheaper for small objects. */
     public RedundancyScheme asCopies() {
         return copies(parity + 1);
@@ -67,8 +91,8 @@ public record RedundancyScheme(int data, int parity) {
     }
 
     /**
-     * Returns the number of durable shards that make a write successful: one more than a read needs. Of copies, all but
-     * one must be durable, but at least one.
+     * Returns the number of durable shards below which a write fails, however many drives have failed: one more than a
+     * read needs. Of copies, all but one must be durable, but at least one.
      */
     public int writeQuorum() {
         if (parity == 0) {

@@ -4,7 +4,7 @@ package dev.anvil.placement;
 public enum DriveState {
     /** Serves reads and writes. */
     UP,
-    /** Recent heartbeats are missing. Serves reads; takes writes only if no drive is {@link #UP}. */
+    /** Recent heartbeats are missing. The node may only be busy, so writers find out whether it answers. */
     SUSPECT,
     /** Serves reads only: the drive is full, or an operator made it read-only. */
     READ_ONLY,
@@ -16,7 +16,7 @@ public enum DriveState {
     DECOMMISSIONED;
 
     public boolean takesNewShards() {
-        return this == UP;
+        return this == UP || this == SUSPECT;
     }
 
     public boolean isReadable() {

@@ -26,21 +26,7 @@ public final class PlacementView {
                     throw new IllegalArgumentException("drive " + a.id() + " occurs twice in the view, on the nodes "
                             + a.node() + " and " + b.node());
                 }));
-        this.writable = new Rendezvous(writable(drives));
-    }
-
-    /**
-     * If all drives are suspect, they rarely failed together: more likely this process was too busy to receive
-     * heartbeats. So suspect drives take writes if no other drive does.
-     */
-    private static List<PlacementDrive> writable(List<PlacementDrive> drives) {
-        List<PlacementDrive> available =
-                drives.stream().filter(PlacementDrive::takesNewShards).toList();
-        return available.isEmpty()
-                ? drives.stream()
-                        .filter(drive -> drive.state() == DriveState.SUSPECT && drive.weight() > 0)
-                        .toList()
-                : available;
+        this.writable = new Rendezvous(drives.stream().filter(PlacementDrive::takesNewShards).toList());
     }
 
     public List<PlacementDrive> drives() {

@@ -99,6 +99,7 @@ public final class RebalancePlanner {
     private final int smallBytes;
     private final int domainCount;
     private final int writableDrives;
+private final RedundancyScheme widest;
     private final Map<RedundancyScheme, ToleratedFailures> reachable = new HashMap<>();
     private final Map<Integer, List<Drive>> emptiestByDomain = new HashMap<>();
     private List<Drive> emptiest = List.of();
@@ -129,8 +130,11 @@ public final class RebalancePlanner {
             drives.put(given.id(), drive);
         }
         this.domainCount = numbers.size();
-        this.writableDrives = (int)
-                drives.values().stream().filter(drive -> drive.hasRoomFor(0)).count();
+        Map<Integer, Integer> writablePerNode = drives.values().stream()
+                .filter(drive -> drive.hasRoomFor(0))
+                .collect(Collectors.toMap(drive -> drive.domains[NODE], _ -> 1, Integer::sum));
+        this.writableDrives = writablePerNode.values().stream().mapToInt(Integer::intValue).sum();
+        this.widest = RedundancyScheme.forDrives(Math.max(1, writableDrives)).forNodes(writablePerNode.values());
     }
 
     /** Returns whether no disk with room is emptier than another one by more than the allowed difference. */
@@ -156,7 +160,6 @@ public final class RebalancePlanner {
 
     private Optional<ShardRelocationPlan> widen(BlobLayout blob, ToleratedFailures before) {
         RedundancyScheme old = blob.scheme();
-        RedundancyScheme widest = RedundancyScheme.forDrives(writableDrives);
         RedundancyScheme scheme = old.isCopies() && blob.length() <= smallBytes ? widest.asCopies() : widest;
         boolean savesSpace = scheme.shards() * old.data() < old.shards() * scheme.data();
         Predicate<ToleratedFailures> isGain =

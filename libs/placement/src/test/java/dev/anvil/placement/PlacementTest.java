@@ -328,7 +328,7 @@ final class PlacementTest {
     }
 
     @Test
-    void suspectDrivesAreWrittenToOnlyIfNoDriveIsUp() {
+    void suspectDrivesAreOfferedToWriters() {
         PlacementDrive suspect = new PlacementDrive(drive(), node(), "a", TERABYTE, DriveState.SUSPECT);
         PlacementDrive full = new PlacementDrive(drive(), node(), "a", TERABYTE, DriveState.READ_ONLY);
         PlacementDrive well = new PlacementDrive(drive(), node(), "a", TERABYTE, DriveState.UP);
@@ -336,6 +336,6 @@ final class PlacementTest {
 
         assertThat(new PlacementView(List.of(suspect, full)).drivesFor(blob)).containsExactly(suspect.id());
         assertThat(new PlacementView(List.of(suspect, full, well)).drivesFor(blob))
-                .containsExactly(well.id());
+                .containsExactlyInAnyOrder(well.id(), suspect.id());
     }
 }

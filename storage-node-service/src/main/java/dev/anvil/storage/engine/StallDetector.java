@@ -8,7 +8,7 @@ import java.time.InstantSource;
  * cannot report this itself. One thread begins and ends its steps, and any thread may ask.
  */
 final class StallDetector {
-    /** Gateways abandon a shard that is blocked for as long. */
+    /** Gateways wait for as long if they cannot do without the drive. */
     static final Duration LIMIT = Duration.ofSeconds(15);
 
     private static final long IDLE = Long.MAX_VALUE;

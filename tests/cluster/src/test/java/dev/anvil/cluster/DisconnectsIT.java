@@ -44,7 +44,7 @@ class DisconnectsIT {
     /** Every running upload has one instance of each of these classes. */
     private static final List<String> OF_UPLOADS = List.of(
             "dev.anvil.blob.InProgressBlobWrite",
-            "dev.anvil.blob.RetryableShardWrite",
+            "dev.anvil.blob.SlotWrite",
             "dev.anvil.blob.peer.GrpcShardWriter",
             "dev.anvil.gateway.grpc.GrpcUploadStreamObserver",
             "dev.anvil.gateway.grpc.GrpcUploadInputStream",

@@ -1,5 +1,6 @@
 package dev.anvil.blob.peer;
 
+import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
@@ -64,14 +65,18 @@ final class DriveConnection {
         return circuitBreaker.isLikelyReachable();
     }
 
+    boolean cannotConnect() {
+        return channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
+    }
+
     void resetFailures() {
         circuitBreaker.resetFailures();
     }
 
     /** The write stream, ready to accept a unit. */
-    DriveWriteStream writeStream(Duration timeout) {
+    DriveWriteStream writeStream(Duration timeout, Patience patience) {
         DriveWriteStream current = openStream();
-        current.awaitReady(timeout);
+        current.awaitReady(timeout, patience);
         return current;
     }
 
@@ -110,7 +115,7 @@ final class DriveConnection {
         return read;
     }
 
-    void delete(List<ShardId> shards, ShardDeletionReason reason, Duration timeout) {
+    void delete(List<ShardId> shards, ShardDeletionReason reason, Duration timeout, DriveAddresses addresses) {
         resetBackoff();
         try {
             for (int from = 0; from < shards.size(); from += MAX_DELETES) {
@@ -121,9 +126,9 @@ final class DriveConnection {
                 for (ShardId shard : shards.subList(from, Math.min(shards.size(), from + MAX_DELETES))) {
                     request.addShardIds(UuidBytes.of(shard.value()));
                 }
-                var _ = ShardServiceGrpc.newBlockingStub(channel)
+                var _ = addresses.awaitWhileUp(drive, ShardServiceGrpc.newFutureStub(channel)
                         .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
-                        .deleteShards(request.build());
+                        .deleteShards(request.build()));
             }
         } catch (StatusRuntimeException e) {
             ShardException failure = GrpcShardExceptionFactory.of(drive, e.getStatus(), e.getTrailers());
@@ -146,7 +151,7 @@ final class DriveConnection {
     private void resetBackoff() {
         long now = System.nanoTime();
         if (now - reconnectedNanos > RECONNECT_NANOS
-                && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+                && cannotConnect()) {
             reconnectedNanos = now;
             channel.resetConnectBackoff();
         }

@@ -1,5 +1,6 @@
 package dev.anvil.blob.peer;
 
+import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.model.CatalogueIdAndEpoch;
@@ -83,6 +84,9 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
 
     private long lastReadyNanos;
 
+    /** Guarded by the state lock. */
+    private CompletableFuture<Void> progress = CompletableFuture.completedFuture(null);
+
     /**
      * Set by a thread whose timeout expired while another one may be sending. gRPC would treat closing the call at that
      * moment as an error.
@@ -135,11 +139,11 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     }
 
     /** Waits until a frame can be sent. */
-    void awaitReady(Duration timeout) {
-        reserve(0, timeout);
+    void awaitReady(Duration timeout, Patience patience) {
+        reserve(0, timeout, patience);
     }
 
-    private void reserve(int bytes, Duration timeout) {
+    private void reserve(int bytes, Duration timeout, Patience patience) {
         long deadline = System.nanoTime() + timeout.toNanos();
         stateLock.lock();
         try {
@@ -155,7 +159,9 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
                 if (left <= 0) {
                     throw abandon(timeout);
                 }
-                long _ = stateChanged.awaitNanos(left);
+                if (stateChanged.awaitNanos(Math.min(left, Patience.INTERVAL.toNanos())) <= 0) {
+                    consultWithoutLock(patience);
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -163,6 +169,42 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         } finally {
             stateLock.unlock();
         }
+    }
+
+    private void consultWithoutLock(Patience patience) {
+        stateLock.unlock();
+        try {
+            patience.waitedFor(progress());
+        } finally {
+            stateLock.lock();
+        }
+    }
+
+    /** Returns a future that completes when the call is ready or closed. */
+    private CompletableFuture<Void> progress() {
+        stateLock.lock();
+        try {
+            if (isClosed() || call().isReady()) {
+                return CompletableFuture.completedFuture(null);
+            }
+            if (progress.isDone()) {
+                progress = new CompletableFuture<>();
+            }
+            return progress;
+        } finally {
+            stateLock.unlock();
+        }
+    }
+
+    private boolean lockForSending(Duration timeout, Patience patience) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!sendLock.tryLock(Patience.INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (System.nanoTime() - deadline >= 0) {
+                return false;
+            }
+            patience.waitedFor(progress());
+        }
+        return true;
     }
 
     private boolean tryReserve(int bytes) {
@@ -177,10 +219,10 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     }
 
     /** Sends a frame when the drive can accept it. */
-    void send(OutgoingShardWriteFrame frame, Duration timeout) {
+    void send(OutgoingShardWriteFrame frame, Duration timeout, Patience patience) {
         boolean locked = false;
         try {
-            locked = sendLock.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            locked = lockForSending(timeout, patience);
             if (!locked) {
                 // Other shards make progress or will detect the problem, so the stream is not closed for all.
                 throw new ShardException(
@@ -188,7 +230,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
                         "drive " + drive + " did not accept this shard within " + timeout.toMillis() + " ms");
             }
             int bytes = frame.unit() == null ? 0 : frame.unit().length();
-            reserve(Math.max(bytes, MIN_FRAME_BYTES), timeout);
+            reserve(Math.max(bytes, MIN_FRAME_BYTES), timeout, patience);
             send(firstFrame ? frame.with(new OutgoingShardWriteFrame.Opening(drive.toString(), catalogue)) : frame);
             firstFrame = false;
         } catch (InterruptedException e) {
@@ -284,7 +326,8 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     private void signal() {
         stateLock.lock();
         try {
-            stateChanged.signalAll();
+            progress.complete(null);
+stateChanged.signalAll();
         } finally {
             stateLock.unlock();
         }

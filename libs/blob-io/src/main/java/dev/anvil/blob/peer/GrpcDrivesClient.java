@@ -3,6 +3,7 @@ package dev.anvil.blob.peer;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.DrivesClient;
+import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
@@ -53,13 +54,18 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     @Override
     public boolean isLikelyReachable(DriveId drive) {
         DriveConnection known = links.get(drive);
-        return (known == null || known.isLikelyReachable()) && addresses.isUp(drive);
+        boolean failing = known != null && (!known.isLikelyReachable() || (known.cannotConnect() && isSuspect(drive)));
+        return !failing && addresses.isUp(drive);
     }
 
     @Override
-    public boolean shareANode(DriveId first, DriveId second) {
-        Optional<HostPort> address = addresses.addressOf(first);
-        return address.isPresent() && address.equals(addresses.addressOf(second));
+    public boolean isSuspect(DriveId drive) {
+        return addresses.isSuspect(drive);
+    }
+
+    @Override
+    public Object nodeOf(DriveId drive) {
+        return addresses.addressOf(drive);
     }
 
     @Override
@@ -71,8 +77,8 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     }
 
     @Override
-    public ShardWriter write(DriveId drive, ShardId shard, Duration timeout) {
-        return new GrpcShardWriter(link(drive).writeStream(timeout), shard, writeTimeout);
+    public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience) {
+        return new GrpcShardWriter(link(drive).writeStream(timeout, patience), shard, writeTimeout, patience);
     }
 
     @Override
@@ -87,7 +93,7 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
 
     @Override
     public void delete(DriveId drive, List<ShardId> shards, ShardDeletionReason reason, Duration timeout) {
-        link(drive).delete(shards, reason, timeout);
+        link(drive).delete(shards, reason, timeout, addresses);
     }
 
     private DriveConnection link(DriveId drive) {

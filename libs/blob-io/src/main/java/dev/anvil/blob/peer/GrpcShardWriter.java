@@ -1,5 +1,6 @@
 package dev.anvil.blob.peer;
 
+import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardWriter;
@@ -17,29 +18,31 @@ final class GrpcShardWriter implements ShardWriter {
     private final DriveWriteStream stream;
     private final ShardId shard;
     private final Duration timeout;
+private final Patience patience;
     private final CompletableFuture<Void> result;
     private int units;
     private long length;
     private boolean sealing;
 
-    GrpcShardWriter(DriveWriteStream stream, ShardId shard, Duration timeout) {
+    GrpcShardWriter(DriveWriteStream stream, ShardId shard, Duration timeout, Patience patience) {
         this.stream = stream;
         this.shard = shard;
         this.timeout = timeout;
+this.patience = patience;
         this.result = stream.register(shard);
     }
 
     @Override
     public void append(byte[] array, int offset, int count) {
         requireOpen();
-        stream.send(new OutgoingShardWriteFrame(null, shard, unit(array, offset, count), new End.None()), timeout);
+        stream.send(new OutgoingShardWriteFrame(null, shard, unit(array, offset, count), new End.None()), timeout, patience);
     }
 
     @Override
     public CompletableFuture<Void> appendAndSeal(byte[] array, int offset, int count) {
         requireOpen();
         OutgoingUnit last = unit(array, offset, count);
-        stream.send(new OutgoingShardWriteFrame(null, shard, last, new End.Seal(units, length)), timeout);
+        stream.send(new OutgoingShardWriteFrame(null, shard, last, new End.Seal(units, length)), timeout, patience);
         sealing = true;
         return result;
     }
@@ -47,7 +50,7 @@ final class GrpcShardWriter implements ShardWriter {
     @Override
     public CompletableFuture<Void> seal() {
         requireOpen();
-        stream.send(new OutgoingShardWriteFrame(null, shard, null, new End.Seal(units, length)), timeout);
+        stream.send(new OutgoingShardWriteFrame(null, shard, null, new End.Seal(units, length)), timeout, patience);
         sealing = true;
         return result;
     }
@@ -82,7 +85,7 @@ final class GrpcShardWriter implements ShardWriter {
         // the shard after its timeout.
         Thread.startVirtualThread(() -> {
             try {
-                stream.send(new OutgoingShardWriteFrame(null, shard, null, new End.Abort()), timeout);
+                stream.send(new OutgoingShardWriteFrame(null, shard, null, new End.Abort()), timeout, Patience.unlimited());
             } catch (ShardException _) {
                 return;
             }

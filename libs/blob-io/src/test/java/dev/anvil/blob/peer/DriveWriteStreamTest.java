@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardException;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
@@ -99,11 +100,11 @@ final class DriveWriteStreamTest {
     void nothingIsQueuedForALocalDriveThatHangs() {
         DriveWriteStream stream = stream(true);
         stream.start(call);
-        stream.send(frame(10), Duration.ZERO);
+        stream.send(frame(10), Duration.ZERO, Patience.unlimited());
 
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
 
-        assertThatThrownBy(() -> stream.awaitReady(Duration.ZERO)).isInstanceOf(ShardException.class);
+        assertThatThrownBy(() -> stream.awaitReady(Duration.ZERO, Patience.unlimited())).isInstanceOf(ShardException.class);
         assertThat(stream.isClosed()).isTrue();
     }
 
@@ -113,7 +114,7 @@ final class DriveWriteStreamTest {
         stream.start(call);
         for (int i = 0; i < 100; i++) {
             call.ready = i % 16 == 0;
-            stream.send(frame(10), Duration.ZERO);
+            stream.send(frame(10), Duration.ZERO, Patience.unlimited());
         }
         assertThat(call.sent).isEqualTo(100);
     }
@@ -122,7 +123,7 @@ final class DriveWriteStreamTest {
         stream.start(call);
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 100; i++) {
-                        stream.send(frame(bytes), Duration.ZERO);
+                        stream.send(frame(bytes), Duration.ZERO, Patience.unlimited());
                     }
                 })
                 .hasMessageContaining("accepted no data");

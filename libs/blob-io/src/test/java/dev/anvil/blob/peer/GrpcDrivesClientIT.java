@@ -8,6 +8,7 @@ import dev.anvil.blob.BlobIoFactory;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BlobSink;
 import dev.anvil.blob.BufferPool;
+import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardDamage;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
@@ -48,12 +49,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,13 +74,20 @@ final class GrpcDrivesClientIT {
     private final List<DriveId> ids = new ArrayList<>();
     private final Map<DriveId, MemoryNode> nodes = new ConcurrentHashMap<>();
     private final Map<DriveId, HostPort> addresses = new ConcurrentHashMap<>();
+    private final Set<DriveId> suspects = ConcurrentHashMap.newKeySet();
     private final BufferPool buffers = new BufferPool(32L << 20);
     private final GrpcDrivesClient drives = new GrpcDrivesClient(
             new ServiceChannelFactory(
                     new ClusterSecretProof(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
                     new InProcessServerRegistry(),
                     Optional.empty()),
-            drive -> Optional.ofNullable(addresses.get(drive)),
+new DriveAddresses() {
+@Override
+public Optional<HostPort> addressOf(DriveId drive) { return Optional.ofNullable(addresses.get(drive)); }
+
+@Override
+public boolean isSuspect(DriveId drive) { return suspects.contains(drive); }
+},
             BlobIoSettings.DEFAULT,
             buffers,
             () -> Optional.of(STAMP));
@@ -182,14 +194,14 @@ final class GrpcDrivesClientIT {
     }
 
     @Test
-    void fullDriveFailsOnlyItsOwnShard() throws IOException {
+    void blobIsWrittenAgainWithoutAFullDrive() throws IOException {
         node(2).full = true;
         byte[] body = bytes(5 * MEBIBYTE);
         BlobLayout blob = write(body);
-        assertThat(blob.missingSlots()).containsExactly(2);
+        assertIsCompleteOnFourDrives(blob);
         assertThat(read(blob, ByteRange.whole(body.length))).isEqualTo(body);
         node(2).full = false;
-        assertThat(write(body).missingSlots()).isEmpty();
+        assertThat(write(body).shards()).hasSize(6);
     }
 
     @Test
@@ -200,7 +212,7 @@ final class GrpcDrivesClientIT {
         node(4).close();
         for (int i = 0; i < 5; i++) {
             BlobLayout blob = write(body);
-            assertThat(blob.missingSlots()).hasSize(1);
+            assertIsCompleteOnFourDrives(blob);
             assertThat(read(blob, ByteRange.whole(body.length))).isEqualTo(body);
         }
         nodes.put(ids.get(4), new MemoryNode(port));
@@ -208,7 +220,7 @@ final class GrpcDrivesClientIT {
             try {
                 BlobLayout blob = write(bytes(100_000));
                 io.writer().discard(blob);
-                return blob.missingSlots().isEmpty();
+                return blob.shards().size() == 6;
             } catch (IOException e) {
                 throw new AssertionError(e);
             }
@@ -220,29 +232,46 @@ final class GrpcDrivesClientIT {
      */
     @Test
     void drivesAreUsedAgainAfterAShortPauseOfAll() throws Exception {
-        BlobIoFactory impatient = io(impatient());
         CountDownLatch gate = new CountDownLatch(1);
         nodes.values().forEach(node -> node.gate = gate);
-        try (ExecutorService others = Executors.newVirtualThreadPerTaskExecutor()) {
-            // Fills the buffers between client and drives, so that further writes block.
-            Future<BlobLayout> stuck = others.submit(() -> write(bytes(64 * MEBIBYTE)));
-            await().until(() -> {
-                try {
-                    impatient
-                            .writer()
-                            .write(BlobId.create(Instant.now()), FOUR_TWO, ids, new ByteArrayInputStream(bytes(1)));
-                    return false;
-                } catch (TooFewDrivesException e) {
-                    return String.valueOf(e.getMessage()).contains("accepted no data");
-                } catch (IOException e) {
-                    throw new AssertionError(e);
+        byte[] unit = new byte[BlobIoSettings.DEFAULT.unitBytes()];
+        for (DriveId drive : ids) {
+            // Fills the buffers between client and drive, until a write blocks and its stream is abandoned.
+            assertThatThrownBy(() -> {
+                for (int i = 0; i < 1_000; i++) {
+                    drives.write(drive, ShardId.create(Instant.now()), Duration.ofMillis(100), Patience.unlimited()).append(unit, 0, unit.length);
                 }
-            });
-            gate.countDown();
-            assertThat(write(bytes(MEBIBYTE)).missingSlots()).isEmpty();
-            assertThat(ids).allMatch(drives::isLikelyReachable);
-            assertThatThrownBy(stuck::get).hasCauseInstanceOf(TooFewDrivesException.class);
+            }).hasMessageContaining("accepted no data");
         }
+        gate.countDown();
+        assertThat(write(bytes(MEBIBYTE)).missingSlots()).isEmpty();
+        await().until(() -> write(bytes(MEBIBYTE)).shards().size() == 6);
+    }
+
+    @Test
+    void concurrentWritesGiveUpOnAFrozenNodeAndReturnToIt() throws Exception {
+        CountDownLatch gate = new CountDownLatch(1);
+        node(2).gate = gate;
+        suspects.add(ids.get(2));
+        byte[] body = bytes(16 * MEBIBYTE);
+        Callable<BlobLayout> put = () -> write(body);
+        try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<BlobLayout> written : writers.invokeAll(List.of(put, put, put))) {
+                assertIsCompleteOnFourDrives(written.get());
+                assertThat(read(written.get(), ByteRange.whole(body.length))).isEqualTo(body);
+            }
+        }
+        gate.countDown();
+        await().until(() -> write(bytes(100_000)).shards().size() == 6);
+    }
+
+    @Test
+    void silentCallIsCancelledIfItsDriveIsNotUp() {
+        DriveAddresses nothingIsUp = _ -> Optional.empty();
+        CompletableFuture<Void> call = new CompletableFuture<>();
+
+        assertThatThrownBy(() -> nothingIsUp.awaitWhileUp(ids.getFirst(), call)).hasMessageContaining("UNAVAILABLE");
+        assertThat(call).isCancelled();
     }
 
     @Test
@@ -257,7 +286,7 @@ final class GrpcDrivesClientIT {
     }
 
     @Test
-    void nodeThatDiesDuringAWriteCostsOneShard() throws IOException {
+    void nodeThatDiesDuringAWriteCostsNoRedundancy() throws IOException {
         byte[] body = bytes(8 * MEBIBYTE);
         InputStream dying = new ByteArrayInputStream(body) {
             @Override
@@ -269,14 +298,13 @@ final class GrpcDrivesClientIT {
             }
         };
         BlobLayout blob = io.writer().write(BlobId.create(Instant.now()), FOUR_TWO, ids, dying);
-        assertThat(blob.missingSlots()).containsExactly(3);
+        assertIsCompleteOnFourDrives(blob);
         assertThat(read(blob, ByteRange.whole(body.length))).isEqualTo(body);
     }
 
     @Test
     void writeWithTooFewNodesFailsAndLeavesNoShards() {
-        node(0).close();
-        node(1).close();
+IntStream.range(0, 5).forEach(index -> node(index).close());
         assertThatThrownBy(() -> write(bytes(3 * MEBIBYTE)))
                 .isInstanceOf(TooFewDrivesException.class)
                 .hasMessageContaining(ids.getFirst().toString());
@@ -359,21 +387,9 @@ final class GrpcDrivesClientIT {
                 drives, ErasureCoderFactory.choose(CodingKernelType.AUTO), settings, buffers, InstantSource.system());
     }
 
-    /** Settings under which a writer uses another drive if the first one is busy, and does not wait for seals. */
-    private static BlobIoSettings impatient() {
-        BlobIoSettings usual = BlobIoSettings.DEFAULT;
-        return new BlobIoSettings(
-                usual.unitBytes(),
-                usual.smallBytes(),
-                Duration.ofMillis(100),
-                Duration.ofMillis(100),
-                Duration.ofMillis(100),
-                usual.stragglerTimeout(),
-                usual.readTimeout(),
-                usual.downTimeout(),
-                usual.minHedge(),
-                usual.maxHedge(),
-                usual.readAheadUnits());
+    private static void assertIsCompleteOnFourDrives(BlobLayout blob) {
+        assertThat(blob.scheme()).hasToString("2+2");
+        assertThat(blob.missingSlots()).isEmpty();
     }
 
     private BlobLayout write(byte[] body) throws IOException {

@@ -13,8 +13,8 @@ public enum NodeState {
     /** The membership process of the node has not found the others yet. */
     JOINING,
     /**
-     * The node was silent for a moment, or its stream broke. It gets no new shards, and other nodes are preferred for
-     * reads.
+     * The node was silent for a moment, or its stream broke. It gets new shards only while it answers promptly, and
+     * other nodes are preferred for reads.
      */
     SUSPECT,
     /** The node was silent for so long that its drives count as unreachable. */

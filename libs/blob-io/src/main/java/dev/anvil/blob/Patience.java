@@ -1,0 +1,54 @@
+package dev.anvil.blob;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how long a writer waits for a silent drive. It counts intervals instead of reading a clock, so that a pause
+ * of this process is not held against the drive. Not thread-safe.
+ */
+public final class Patience {
+    public static final Duration INTERVAL = Duration.ofMillis(100);
+
+    private final Predicate<Duration> givesUpAfter;
+    private @Nullable CompletableFuture<?> awaited;
+    private int intervals;
+    private boolean exhausted;
+
+    Patience(Predicate<Duration> givesUpAfter) {
+        this.givesUpAfter = givesUpAfter;
+    }
+
+    /** Only the timeout of the call ends the wait. */
+    public static Patience unlimited() {
+        return new Patience(_ -> false);
+    }
+
+    /**
+     * Called by the writer's thread after each {@link #INTERVAL} of waiting.
+     *
+     * @param answer completes when the drive makes progress, or when its connection ends
+     * @throws ShardException if the writer gives up
+     */
+    public void waitedFor(CompletableFuture<?> answer) {
+        intervals = answer.equals(awaited) ? intervals + 1 : 1;
+        awaited = answer;
+        Duration silence = INTERVAL.multipliedBy(intervals);
+        if (!answer.isDone() && givesUpAfter.test(silence)) {
+            exhausted = true;
+            throw new ShardException(ShardFailure.UNREACHABLE, "no response for " + silence.toMillis() + " ms");
+        }
+    }
+
+    void restart() {
+        intervals = 0;
+    }
+
+    /** Returns the answer on which the writer has given up, if it has. */
+    @Nullable
+    CompletableFuture<?> overdueAnswer() {
+        return exhausted ? awaited : null;
+    }
+}

@@ -1,0 +1,119 @@
+package dev.anvil.blob;
+
+import dev.anvil.erasure.UnitBuffer;
+import dev.anvil.model.BlobId;
+import dev.anvil.model.DriveId;
+import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardPlacement;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the shard of one slot of a blob. Each step throws a {@link ShardException} if the shard has failed. */
+final class SlotWrite {
+    private final BlobIoComponents context;
+    private final int index;
+    private final ShardPlacement placement;
+    private final Patience patience;
+    private final SingleConsumerQueue<SlotWrite> answers;
+
+    private @Nullable ShardWriter writer;
+    private @Nullable CompletableFuture<Void> sealing;
+
+    /** @param answers receives this slot when the drive has answered its seal */
+    SlotWrite(BlobIoComponents context, int index, ShardPlacement placement, Patience patience, SingleConsumerQueue<SlotWrite> answers) {
+        this.context = context;
+        this.index = index;
+        this.placement = placement;
+        this.patience = patience;
+        this.answers = answers;
+    }
+
+    int index() {
+        return index;
+    }
+
+    ShardPlacement placement() {
+        return placement;
+    }
+
+    Patience patience() {
+        return patience;
+    }
+
+    void open() {
+        writer = context.drives().write(placement.drive(), placement.shard(), context.settings().writeTimeout(), patience);
+    }
+
+    void append(UnitBuffer unit, int length, boolean last) {
+        if (last) {
+            startSealing(writer().appendAndSeal(unit.array(), unit.offset(), length));
+        } else {
+            writer().append(unit.array(), unit.offset(), length);
+        }
+    }
+
+    void seal() {
+        startSealing(writer().seal());
+    }
+
+    private void startSealing(CompletableFuture<Void> future) {
+        sealing = future;
+        var _ = future.whenComplete((_, _) -> answers.add(this));
+    }
+
+    /** Called after each {@link Patience#INTERVAL} without an answer. */
+    void waitedForSeal(long deadline) {
+        if (!sealing().isDone() && System.nanoTime() - deadline >= 0) {
+            throw new ShardException(ShardFailure.UNREACHABLE, "not durable within " + context.settings().sealTimeout());
+        }
+        patience.waitedFor(sealing());
+    }
+
+    /** Called after the drive has answered. */
+    void requireSealed() {
+        try {
+            sealing().join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof ShardException failure
+                    ? failure
+                    : new ShardException(ShardFailure.UNREACHABLE, String.valueOf(e.getCause()), e);
+        }
+    }
+
+    /** If the shard is durable, or becomes so later, it is deleted, because nothing will reference it. */
+    void discard() {
+        if (writer != null) {
+            writer.abort();
+        }
+        if (sealing != null) {
+            var _ = sealing.thenRun(() -> Thread.startVirtualThread(() -> delete(placement)));
+        }
+    }
+
+    private void delete(ShardPlacement durable) {
+        try {
+            context.drives()
+                    .delete(
+                            durable.drive(),
+                            List.of(durable.shard()),
+                            ShardDeletionReason.ABANDONED_WRITE,
+                            context.settings().sealTimeout());
+        } catch (ShardException _) {
+            // Nothing references the shard, so the sweep deletes it.
+            return;
+        }
+    }
+
+    private CompletableFuture<Void> sealing() {
+        return Objects.requireNonNull(sealing, "the seal was not sent");
+    }
+
+    private ShardWriter writer() {
+        return Objects.requireNonNull(writer, "the slot is not open");
+    }
+}

@@ -1,0 +1,67 @@
+package dev.anvil.blob;
+
+import dev.anvil.model.DriveId;
+import dev.anvil.model.RedundancyScheme;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The scheme of a new blob and the drives of its shards.
+ *
+ * @param drives one for each shard; there may be fewer than the scheme has shards
+ */
+public record WritePlan(RedundancyScheme scheme, List<DriveId> drives) {
+    /**
+     * Chooses the first drives, but passes over those whose node already has as many shards as the blob can lose.
+     *
+     * @param preferred the scheme to use unless a narrower one is safer with these drives
+     * @param available best first
+     */
+    public static WritePlan of(RedundancyScheme preferred, List<DriveId> available, Function<DriveId, ?> nodeOf) {
+        Map<Object, Integer> drivesPerNode = new HashMap<>();
+        int[] rankInNode = new int[available.size()];
+        for (int i = 0; i < rankInNode.length; i++) {
+            rankInNode[i] = drivesPerNode.merge(nodeOf.apply(available.get(i)), 1, Integer::sum);
+        }
+        RedundancyScheme scheme = preferred.forAvailableDrives(available.size()).forNodes(drivesPerNode.values());
+        List<DriveId> chosen = new ArrayList<>();
+        List<DriveId> passedOver = new ArrayList<>();
+        for (int i = 0; i < rankInNode.length && chosen.size() < scheme.shards(); i++) {
+            (rankInNode[i] <= scheme.parity() ? chosen : passedOver).add(available.get(i));
+        }
+        chosen.addAll(passedOver);
+        return onFirstOf(chosen, scheme);
+    }
+
+    /** Returns the plan for a small blob. */
+    public WritePlan asCopies() {
+        return onFirstOf(drives, scheme.asCopies());
+    }
+
+    private static WritePlan onFirstOf(List<DriveId> drives, RedundancyScheme scheme) {
+        return new WritePlan(scheme, drives.subList(0, Math.min(drives.size(), scheme.shards())));
+    }
+
+    public boolean hasQuorum() {
+        return drives.size() >= scheme.writeQuorum();
+    }
+
+    int spareShards() {
+        return drives.size() - scheme.data();
+    }
+
+    /** Surviving the loss of a node comes first, then the number of drives that may be lost. */
+    boolean isSaferThan(WritePlan other, Function<DriveId, ?> nodeOf) {
+        boolean survivesANode = survivesANode(nodeOf);
+        return survivesANode == other.survivesANode(nodeOf) ? spareShards() > other.spareShards() : survivesANode;
+    }
+
+    private boolean survivesANode(Function<DriveId, ?> nodeOf) {
+        Map<Object, Integer> shardsPerNode = new HashMap<>();
+        drives.forEach(drive -> shardsPerNode.merge(nodeOf.apply(drive), 1, Integer::sum));
+        return !drives.isEmpty() && shardsPerNode.values().stream().allMatch(shards -> shards <= spareShards());
+    }
+}
