@@ -26,6 +26,11 @@ x-common: &common
   ANVIL_LOG_LEVEL: ${ANVIL_LOG_LEVEL:-}
   JDK_JAVA_OPTIONS: ${JDK_JAVA_OPTIONS:--Xmx384m -XX:MaxDirectMemorySize=256m}
 
+# The heap of a storage node grows with the index of its drive.
+x-storage: &storage
+  <<: *common
+  JDK_JAVA_OPTIONS: ${JDK_JAVA_OPTIONS:--Xms64m -XX:MaxDirectMemorySize=256m}
+
 x-gateway: &gateway
   <<: *common
   METADATA_ADDRS: metadata:50061
@@ -137,7 +142,7 @@ services:
     <<: *service
     image: ${ANVIL_IMAGES:-localhost/anvil}/storage-node-service:${ANVIL_TAG:-0.1.0}
     environment:
-      <<: *common
+      <<: *storage
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
       PUBLIC_GRPC_ADDR: storage-1:50071
       ANVIL_STORAGE_DRIVES: /drives/1
@@ -149,7 +154,7 @@ services:
     <<: *service
     image: ${ANVIL_IMAGES:-localhost/anvil}/storage-node-service:${ANVIL_TAG:-0.1.0}
     environment:
-      <<: *common
+      <<: *storage
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
       PUBLIC_GRPC_ADDR: storage-2:50071
       ANVIL_STORAGE_DRIVES: /drives/1
@@ -161,7 +166,7 @@ services:
     <<: *service
     image: ${ANVIL_IMAGES:-localhost/anvil}/storage-node-service:${ANVIL_TAG:-0.1.0}
     environment:
-      <<: *common
+      <<: *storage
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
       PUBLIC_GRPC_ADDR: storage-3:50071
       ANVIL_STORAGE_DRIVES: /drives/1
@@ -173,7 +178,7 @@ services:
     <<: *service
     image: ${ANVIL_IMAGES:-localhost/anvil}/storage-node-service:${ANVIL_TAG:-0.1.0}
     environment:
-      <<: *common
+      <<: *storage
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
       PUBLIC_GRPC_ADDR: storage-4:50071
       ANVIL_STORAGE_DRIVES: /drives/1
@@ -185,7 +190,7 @@ services:
     <<: *service
     image: ${ANVIL_IMAGES:-localhost/anvil}/storage-node-service:${ANVIL_TAG:-0.1.0}
     environment:
-      <<: *common
+      <<: *storage
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
       PUBLIC_GRPC_ADDR: storage-5:50071
       ANVIL_STORAGE_DRIVES: /drives/1
@@ -197,7 +202,7 @@ services:
     <<: *service
     image: ${ANVIL_IMAGES:-localhost/anvil}/storage-node-service:${ANVIL_TAG:-0.1.0}
     environment:
-      <<: *common
+      <<: *storage
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
       PUBLIC_GRPC_ADDR: storage-6:50071
       ANVIL_STORAGE_DRIVES: /drives/1

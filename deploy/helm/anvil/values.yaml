@@ -175,9 +175,9 @@ storage:
   allowScaleDown: false
   # Also refuses `kubectl scale` to fewer nodes. Requires Kubernetes 1.30 and permissions for the whole cluster.
   admissionPolicy: false
+  # Unless `limits.memory` is given, it is 2Gi, and 1Gi more for every 3 TB of a node's drives, for their indexes.
   resources:
     requests: { cpu: 500m, memory: 1Gi }
-    limits: { memory: 2Gi }
   # Never runs two storage nodes on one machine. With false they are distributed as far as possible.
   separateMachines: false
   # At most the number of nodes that an object can lose, which the chart checks: two with 4+2 on six nodes.

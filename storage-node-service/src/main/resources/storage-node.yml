@@ -44,7 +44,7 @@ anvil:
     drives-root: ${ANVIL_STORAGE_DRIVES_ROOT:}
     drive-count: ${ANVIL_STORAGE_DRIVE_COUNT:6}
     adopt-drives: ${ANVIL_STORAGE_ADOPT_DRIVES:false}
-    segment-size: ${ANVIL_STORAGE_SEGMENT_SIZE:64MB}
+    segment-size: ${ANVIL_STORAGE_SEGMENT_SIZE:}
     reserve: ${ANVIL_STORAGE_RESERVE:256MB}
     open-shard-limit: ${ANVIL_STORAGE_OPEN_SHARD_LIMIT:1h}
     compaction-rate: ${ANVIL_STORAGE_COMPACTION_RATE:64MB}

@@ -101,7 +101,7 @@ spec:
             - { name: grpc, containerPort: 50071 }
             - { name: management, containerPort: 20072 }
           {{- include "anvil.probes" $ | nindent 10 }}
-          resources: {{- toYaml $v.resources | nindent 12 }}
+          resources: {{- include "anvil.storageResources" $v | nindent 12 }}
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
             {{- range $i := until (int $v.drives.count) }}

@@ -2016,7 +2016,7 @@ spec:
             failureThreshold: 2
           resources:
             limits:
-              memory: 2Gi
+              memory: 3Gi
             requests:
               cpu: 500m
               memory: 1Gi

@@ -7,6 +7,7 @@ import dev.anvil.console.session.Credentials;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.log.StartupWaitLog;
+import dev.anvil.runtime.memory.SoftHeapLimit;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.watchdog.GarbageCollectionWatchdog;
 import dev.anvil.standalone.backup.BackupSchedule;
@@ -92,6 +93,7 @@ final class InstanceLifecycle {
     /** Never returns normally. A signal ends the process after all services have stopped. */
     void run() throws IOException, InterruptedException {
         GarbageCollectionWatchdog.start();
+        SoftHeapLimit.start();
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
         out.println("anvil in " + folder);
         if (Files.exists(folder.settings())) {

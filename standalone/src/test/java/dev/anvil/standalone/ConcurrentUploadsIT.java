@@ -33,7 +33,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** More uploads at once than a process with {@code -Xmx512m} has memory for, by S3 and by gRPC. */
+/** More uploads at once than a process with 512 MiB for clients has memory for, by S3 and by gRPC. */
 @ExtendWith(SharedInstance.class)
 @Isolated("the shared instance refuses other requests meanwhile")
 @RunsIn(Level.CI)

@@ -146,16 +146,16 @@ final class DriveOpener implements AutoCloseable {
 
     private void warnIfFilesMayRunOut(LocalDrives drives) {
         long limit = OpenFileLimit.ofProcess();
-        long segmentBytes = settings.engine().segmentBytes();
-        long driveBytes = drives.open().stream()
+        long segments = drives.open().stream()
                 .mapToLong(drive -> drive.drive().status().totalBytes())
+.map(bytes -> bytes / settings.engine(bytes).segmentBytes())
                 .sum();
-        if (OpenFileLimit.isTooLow(limit, driveBytes, segmentBytes)) {
+        if (OpenFileLimit.isTooLow(limit, segments)) {
             LOG.warn(
                     "Open files may run out: the limit is {}, and full drives need {} of them; increase the limit"
                             + " (ulimit -n, LimitNOFILE) or ANVIL_STORAGE_SEGMENT_SIZE",
                     limit,
-                    driveBytes / segmentBytes);
+                    segments);
         }
     }
 
@@ -352,7 +352,7 @@ final class DriveOpener implements AutoCloseable {
             }
             String device = Files.getFileStore(folder).name();
             Drive drive =
-                    Drive.open(disk, superblock, settings.engine(), settings.scrub(), indexBytes(), clock, random);
+                    Drive.open(disk, superblock, settings.engine(disk.totalBytes()), settings.scrub(), indexBytes(), clock, random);
             registerForClose(folder, drive);
             drive.status()
                     .warnings()

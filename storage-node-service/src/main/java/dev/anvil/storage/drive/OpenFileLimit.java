@@ -1,6 +1,7 @@
 package dev.anvil.storage.drive;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.anvil.storage.engine.DriveSettings;
 import java.lang.management.ManagementFactory;
 
 /**
@@ -8,6 +9,8 @@ import java.lang.management.ManagementFactory;
  * fail at the same time.
  */
 final class OpenFileLimit {
+    private static final long SEGMENTS_PER_DRIVE = 1 << 15;
+
     private OpenFileLimit() {}
 
     /** Returns the limit, or the maximum value if the platform has none. */
@@ -17,8 +20,14 @@ final class OpenFileLimit {
                 : Long.MAX_VALUE;
     }
 
+    /** Large drives get larger segments, up to the size of the reserve, into which compaction copies a segment. */
+    static long segmentBytesFor(long driveBytes) {
+        DriveSettings usual = DriveSettings.DEFAULTS;
+        return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS_PER_DRIVE), usual.segmentBytes(), usual.reserveBytes());
+    }
+
     /** Returns whether full drives would need more than half of the files; the rest is for connections. */
-    static boolean isTooLow(long limit, long driveBytes, long segmentBytes) {
-        return driveBytes / segmentBytes > limit / 2;
+    static boolean isTooLow(long limit, long segments) {
+        return segments > limit / 2;
     }
 }

@@ -22,7 +22,8 @@ import org.springframework.util.unit.DataSize;
  * @param drivesRoot instead of {@code drives}: a folder that contains {@code drive-1}, {@code drive-2} and so on
  * @param driveCount the number of drives in {@code drivesRoot}
  * @param adoptDrives whether to accept drives that belong to another node, for drives that were moved here
- * @param segmentSize larger segments need fewer open files on large drives, smaller ones are compacted sooner
+ * @param segmentSize larger segments need fewer open files on large drives, smaller ones are compacted sooner;
+ * without a value it depends on the size of the drive
  * @param reserve free space that only deletions and compaction may use
  * @param directWrites whether large writes bypass the page cache, if the file system supports it
  * @param openShardLimit how long a shard may stay open without a new unit
@@ -38,7 +39,7 @@ public record StorageSettings(
         @DefaultValue("") String drivesRoot,
         @DefaultValue("6") int driveCount,
         @DefaultValue("false") boolean adoptDrives,
-        @DefaultValue("64MB") DataSize segmentSize,
+        @Nullable DataSize segmentSize,
         @DefaultValue("256MB") DataSize reserve,
         @DefaultValue("true") boolean directWrites,
         @DefaultValue("1h") Duration openShardLimit,
@@ -110,11 +111,11 @@ public record StorageSettings(
         }
     }
 
-    DriveSettings engine() {
+    DriveSettings engine(long driveBytes) {
         DriveSettings defaults = DriveSettings.DEFAULTS;
         try {
             return new DriveSettings(
-                    segmentSize.toBytes(),
+                    segmentSize == null ? OpenFileLimit.segmentBytesFor(driveBytes) : segmentSize.toBytes(),
                     defaults.zeroAheadBytes(),
                     defaults.syncEveryBytes(),
                     reserve.toBytes(),

@@ -90,7 +90,7 @@ final class ShardIndex {
     String describeLimit() {
         return maxShards() == maxCount(MAX_BITS)
                 ? "a drive can have " + maxCount(MAX_BITS) + " shards; add drives"
-                : "it may use " + Math.ceilDiv(maxHeapBytes, 1 << 20) + " MiB of the heap; double -Xmx of the node";
+                : "it may use " + Math.ceilDiv(maxHeapBytes, 1 << 20) + " MiB of the heap; double the memory of the node, or its -Xmx";
     }
 
     private int maxShardsBeside(long otherBytes) {

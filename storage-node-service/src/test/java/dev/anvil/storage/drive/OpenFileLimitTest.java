@@ -9,8 +9,16 @@ class OpenFileLimitTest {
 
     @Test
     void halfOfTheLimitIsForSegments() {
-        assertThat(OpenFileLimit.isTooLow(65_536, 32_768 * SEGMENT, SEGMENT)).isFalse();
-        assertThat(OpenFileLimit.isTooLow(65_536, 32_769 * SEGMENT, SEGMENT)).isTrue();
+        assertThat(OpenFileLimit.isTooLow(65_536, 32_768)).isFalse();
+        assertThat(OpenFileLimit.isTooLow(65_536, 32_769)).isTrue();
+    }
+
+    @Test
+    void sixDrivesOfTwentyTerabytesFitTheLimitOfTheService() {
+        long drive = 20_000_000_000_000L;
+
+        assertThat(OpenFileLimit.isTooLow(1 << 20, 6 * drive / OpenFileLimit.segmentBytesFor(drive))).isFalse();
+        assertThat(OpenFileLimit.segmentBytesFor(drive / 10)).isEqualTo(SEGMENT);
     }
 
     @Test

@@ -516,7 +516,7 @@ class DriveTest {
         drive = Drive.openWithoutThreads(disk, superblock, SETTINGS, new ShardIndex(32L * slots), () -> now, random);
 
         stored.forEach(this::assertReadable);
-        assertThatThrownBy(() -> sealed(1)).isInstanceOf(DriveFull.class).hasMessageContaining("double -Xmx");
+        assertThatThrownBy(() -> sealed(1)).isInstanceOf(DriveFull.class).hasMessageContaining("double the memory");
         assertThat(drive.status().failure()).isEmpty();
         assertThat(drive.status().isFull()).isTrue();
         assertThat(drive.status().usableBytes())

@@ -247,6 +247,12 @@ class ChartTest {
                 .hasMessageContaining("anvil-storage-a has 2 nodes and would get 0");
     }
 
+    @Test
+    void memoryOfStorageNodesGrowsWithTheirDrivesUnlessItIsGiven() {
+        assertThat(Chart.renderWith("storage.drives.count=6", "storage.drives.size=20Ti")).contains("memory: 42Gi");
+        assertThat(Chart.renderWith("storage.resources.limits.memory=7Gi")).contains("memory: 7Gi");
+    }
+
     /** 4+2 on six nodes, 8+4 on twelve, and two shards of 4+2 on each of three nodes. */
     @ParameterizedTest
     @CsvSource({"6, 1, 2", "12, 1, 4", "3, 2, 1", "4, 1, 2"})

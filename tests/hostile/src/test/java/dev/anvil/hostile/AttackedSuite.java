@@ -68,8 +68,9 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
     private static Map<String, String> settings(URI server) {
         return Map.of(
                 // Otherwise a full collection leaves up to 5 % of the heap as garbage, which would count as live.
+                // A heap that may grow would hide memory that belongs to no account.
                 "ANVIL_JAVA_OPTS",
-                "-XX:MarkSweepDeadRatio=0",
+                "-XX:MarkSweepDeadRatio=0 -Xmx512m",
                 "ANVIL_EVENTS_WEBHOOKS_0_NAME",
                 "slow",
                 "ANVIL_EVENTS_WEBHOOKS_0_URL",

@@ -7,14 +7,22 @@ import java.lang.management.ManagementFactory;
 final class JvmMemory {
     private JvmMemory() {}
 
+    /** The heap that clients share. It is less than the maximum if the rest is meant for the indexes of drives. */
     static long heapBytes() {
+        Long usualMib = Long.getLong("anvil.usual-heap-mib");
+        boolean fixed = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(argument -> argument.startsWith("-Xmx") || argument.startsWith("-XX:MaxHeapSize="));
+        return usualMib == null || fixed ? maxHeapBytes() : Math.min(usualMib << 20, maxHeapBytes());
+    }
+
+    static long maxHeapBytes() {
         return option("MaxHeapSize");
     }
 
     /** Without the option, the JVM allows as much memory for buffers outside of the heap as for the heap. */
     static long directBytes() {
         long configured = option("MaxDirectMemorySize");
-        return configured > 0 ? configured : heapBytes();
+        return configured > 0 ? configured : maxHeapBytes();
     }
 
     private static long option(String name) {

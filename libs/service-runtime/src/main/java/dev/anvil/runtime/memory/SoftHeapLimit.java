@@ -1,0 +1,45 @@
+package dev.anvil.runtime.memory;
+
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import javax.management.NotificationEmitter;
+
+/**
+ * Lets the heap grow beyond its usual size only for live objects, such as the indexes of drives (ADR 41). The serial
+ * collector has no option for this: it fills the whole heap with garbage before its first full collection.
+ */
+public final class SoftHeapLimit {
+    private final MemoryPoolMXBean oldGeneration;
+    private final long usualBytes;
+
+    private SoftHeapLimit(MemoryPoolMXBean oldGeneration, long usualBytes) {
+        this.oldGeneration = oldGeneration;
+        this.usualBytes = usualBytes;
+    }
+
+    /** Does nothing if the heap has a fixed size or another collector. */
+    public static void start() {
+        for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+            if (pool.getName().equals("Tenured Gen") && JvmMemory.heapBytes() < JvmMemory.maxHeapBytes()) {
+                // The old generation has two thirds of a heap, and is collected shortly before it is full.
+                new SoftHeapLimit(pool, JvmMemory.heapBytes() * 3 / 5).checkAfterEachCollection();
+            }
+        }
+    }
+
+    private void checkAfterEachCollection() {
+        for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+            if (collector instanceof NotificationEmitter emitter) {
+                emitter.addNotificationListener((_, _) -> check(), null, null);
+            }
+        }
+    }
+
+    private void check() {
+        long liveBytes = oldGeneration.getCollectionUsage().getUsed();
+        if (oldGeneration.getUsage().getUsed() > Math.max(usualBytes, liveBytes + liveBytes / 2)) {
+            System.gc();
+        }
+    }
+}
