@@ -5,6 +5,7 @@ import dev.anvil.placement.DriveState;
 import dev.anvil.placement.PlacementDrive;
 import dev.anvil.placement.PlacementView;
 import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeView;
 import java.util.LinkedHashMap;
@@ -36,18 +37,25 @@ public final class MembershipPlacementViewSource implements PlacementViewSource 
         current = new PlacementView(List.copyOf(drives.values()));
     }
 
-    private static DriveState state(NodeView node, dev.anvil.runtime.membership.DriveView drive) {
+    private DriveState state(NodeView node, DriveView drive) {
         return switch (node.state()) {
             case UP -> readable(drive, drive.writable() ? DriveState.UP : DriveState.READ_ONLY);
-            // Suspect nodes often recover.
-            case SUSPECT -> readable(drive, drive.writable() ? DriveState.SUSPECT : DriveState.READ_ONLY);
+            case SUSPECT -> readable(drive, whileSuspect(drive));
             case DRAINING -> readable(drive, DriveState.DRAINING);
             case JOINING, DOWN, LOST -> DriveState.DOWN;
             case DECOMMISSIONED -> DriveState.DECOMMISSIONED;
         };
     }
 
-    private static DriveState readable(dev.anvil.runtime.membership.DriveView drive, DriveState state) {
+    /** Suspect nodes often recover. The view does not tell whether they are being drained, but the last one did. */
+    private DriveState whileSuspect(DriveView drive) {
+        if (current.drive(drive.id()).filter(before -> before.state() == DriveState.DRAINING).isPresent()) {
+            return DriveState.DRAINING;
+        }
+        return drive.writable() ? DriveState.SUSPECT : DriveState.READ_ONLY;
+    }
+
+    private static DriveState readable(DriveView drive, DriveState state) {
         return drive.readable() ? state : DriveState.DOWN;
     }
 }

@@ -54,6 +54,13 @@ final class MembershipPlacementViewSourceTest {
     }
 
     @Test
+    void drainingNodeGetsNoShardsWhileItIsSuspect() {
+        for (NodeState state : List.of(NodeState.DRAINING, NodeState.SUSPECT, NodeState.SUSPECT)) {
+            assertThat(stateOf(node(state, true, true))).isEqualTo(DriveState.DRAINING);
+        }
+    }
+
+    @Test
     void movedDriveBelongsToTheHealthyNode() {
         assertThat(stateOf(node(NodeState.DOWN, true, true), node(NodeState.UP, true, true)))
                 .isEqualTo(DriveState.UP);
