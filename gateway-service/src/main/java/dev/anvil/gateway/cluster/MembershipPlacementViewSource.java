@@ -49,7 +49,9 @@ public final class MembershipPlacementViewSource implements PlacementViewSource 
 
     /** Suspect nodes often recover. The view does not tell whether they are being drained, but the last one did. */
     private DriveState whileSuspect(DriveView drive) {
-        if (current.drive(drive.id()).filter(before -> before.state() == DriveState.DRAINING).isPresent()) {
+        if (current.drive(drive.id())
+                .filter(before -> before.state() == DriveState.DRAINING)
+                .isPresent()) {
             return DriveState.DRAINING;
         }
         return drive.writable() ? DriveState.SUSPECT : DriveState.READ_ONLY;

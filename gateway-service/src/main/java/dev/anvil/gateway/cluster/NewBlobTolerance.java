@@ -29,10 +29,15 @@ public final class NewBlobTolerance {
             List<DriveId> drives = view.drivesFor(new BlobId(new UUID(0x7000, Long.MIN_VALUE | number))).stream()
                     .filter(readable::containsKey)
                     .toList();
-            WritePlan large = WritePlan.of(preferred, drives, drive -> Objects.requireNonNull(readable.get(drive)).node());
+            WritePlan large = WritePlan.of(
+                    preferred,
+                    drives,
+                    drive -> Objects.requireNonNull(readable.get(drive)).node());
             for (WritePlan plan : List.of(large, large.asCopies())) {
                 if (plan.hasQuorum()) {
-                    sample.add(Tolerance.of(plan.drives().stream().map(readable::get).toList(), plan.scheme().data()));
+                    sample.add(Tolerance.of(
+                            plan.drives().stream().map(readable::get).toList(),
+                            plan.scheme().data()));
                 }
             }
         }

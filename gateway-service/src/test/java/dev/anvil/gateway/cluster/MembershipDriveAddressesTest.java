@@ -24,7 +24,7 @@ final class MembershipDriveAddressesTest {
         assertThat(seen(NodeState.UP, true).isUp(drive)).isTrue();
         assertThat(seen(NodeState.SUSPECT, true).isUp(drive)).isTrue();
         assertThat(seen(NodeState.SUSPECT, true).isSuspect(drive)).isTrue();
-assertThat(seen(NodeState.UP, true).isSuspect(drive)).isFalse();
+        assertThat(seen(NodeState.UP, true).isSuspect(drive)).isFalse();
         assertThat(seen(NodeState.DRAINING, true).isUp(drive)).isTrue();
         for (MembershipDriveAddresses drives : List.of(seen(NodeState.DOWN, true), seen(NodeState.UP, false))) {
             assertThat(drives.isUp(drive)).isFalse();

@@ -42,7 +42,8 @@ class NewBlobToleranceTest {
 
     @Test
     void threeNodesInTwoZonesSurviveOneNode() {
-        assertThat(tolerance(node(UP, "a", 0), node(UP, "a", 0), node(UP, "b", 0))).contains(new Tolerance(4, 1, 0));
+        assertThat(tolerance(node(UP, "a", 0), node(UP, "a", 0), node(UP, "b", 0)))
+                .contains(new Tolerance(4, 1, 0));
     }
 
     @Test

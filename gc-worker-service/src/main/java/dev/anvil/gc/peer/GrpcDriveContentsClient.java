@@ -100,8 +100,10 @@ final class GrpcDriveContentsClient implements DriveContentsClient, DriveShardIn
                 .orElseThrow(() ->
                         new ShardException(ShardFailure.UNREACHABLE, "drive " + drive + " belongs to no known node"));
         try {
-            return addresses.awaitWhileUp(drive, request.apply(ShardServiceGrpc.newFutureStub(open.computeIfAbsent(node, channels::open))
-                    .withDeadlineAfter(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)));
+            return addresses.awaitWhileUp(
+                    drive,
+                    request.apply(ShardServiceGrpc.newFutureStub(open.computeIfAbsent(node, channels::open))
+                            .withDeadlineAfter(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)));
         } catch (StatusRuntimeException e) {
             throw new ShardException(
                     ShardFailure.UNREACHABLE, "drive " + drive + " could not be " + action + ": " + e.getStatus(), e);

@@ -18,7 +18,9 @@ record WorkerDriveAddresses(Supplier<ClusterView> view) implements DriveAddresse
 
     @Override
     public boolean isUp(DriveId drive) {
-        return answeringNode(drive).filter(node -> node.state() != NodeState.SUSPECT).isPresent();
+        return answeringNode(drive)
+                .filter(node -> node.state() != NodeState.SUSPECT)
+                .isPresent();
     }
 
     private Optional<NodeView> answeringNode(DriveId drive) {

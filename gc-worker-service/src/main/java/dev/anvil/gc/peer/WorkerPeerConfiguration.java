@@ -20,7 +20,6 @@ import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.membership.NodeState;
-import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;

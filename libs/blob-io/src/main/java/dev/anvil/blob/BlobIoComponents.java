@@ -13,7 +13,8 @@ record BlobIoComponents(
         HedgeDelay hedgeDelay,
         HedgeBudget hedgeBudget,
         SlowDriveTracker slowDrives,
-        HangingDrives hangingDrives, BlobIoStatistics statistics) {
+        HangingDrives hangingDrives,
+        BlobIoStatistics statistics) {
     /** Returns whether a drive is reported as down, and has been silent for long enough to believe it. */
     boolean isDown(DriveId drive, Duration silence) {
         return silence.compareTo(settings.downTimeout()) >= 0 && !drives.isLikelyReachable(drive);

@@ -28,10 +28,11 @@ public final class BlobIoFactory {
                 buffers,
                 new HedgeDelay(settings.minHedge(), settings.maxHedge()),
                 new HedgeBudget(),
-                new SlowDriveTracker(), new HangingDrives(drives),
+                new SlowDriveTracker(),
+                new HangingDrives(drives),
                 statistics);
         this.reader = new BlobReader(shared);
-this.writer = new BlobWriter(shared, reader);
+        this.writer = new BlobWriter(shared, reader);
         this.repairer = new StripedRepairer(shared, clock);
         this.rewriter = new StripedRewriter(reader, writer, shared, clock);
     }

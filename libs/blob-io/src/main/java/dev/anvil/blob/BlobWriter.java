@@ -6,7 +6,6 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardPlacement;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -75,7 +74,10 @@ public final class BlobWriter {
             BlobLayout written = count < stripeBytes
                     ? writeFromMemory(attempts, data, count)
                     : strengthen(attempts, writeFromStream(attempts, data, stripeBytes, body));
-            context.statistics().add(Event.MISSING_SHARD, written.scheme().shards() - written.shards().size());
+            context.statistics()
+                    .add(
+                            Event.MISSING_SHARD,
+                            written.scheme().shards() - written.shards().size());
             return written;
         } finally {
             context.buffers().release(data);
@@ -113,14 +115,19 @@ public final class BlobWriter {
     private BlobLayout strengthen(WriteAttempts attempts, BlobLayout written) {
         // A drive that has failed is one of the losses that the scheme provides for. One that has refused is not.
         boolean tolerable = attempts.isSufficient(planOf(written)) && !attempts.wasRefused();
-        if (tolerable && written.length() > (long) MAX_UNITS_TO_COPY * context.settings().unitBytes()) {
+        if (tolerable
+                && written.length()
+                        > (long) MAX_UNITS_TO_COPY * context.settings().unitBytes()) {
             return written;
         }
         attempts.renewDeadline();
         BlobLayout best = written;
         try {
             while (attempts.shouldRepeat(planOf(best))) {
-                if (awaitTurnToCopy(tolerable ? context.settings().hangTimeout() : context.settings().sealTimeout())) {
+                if (awaitTurnToCopy(
+                        tolerable
+                                ? context.settings().hangTimeout()
+                                : context.settings().sealTimeout())) {
                     try {
                         best = copyIfBetter(attempts, best);
                     } finally {

@@ -37,7 +37,7 @@ final class InProgressBlobWrite implements AutoCloseable {
          */
         boolean givesUp(DriveId drive, Duration silence, List<DriveId> holders, int neededHolders);
 
-        /** @param silent whether the write has given up on the drive, which has reported no error */
+        /** A drive is silent if it has reported no error, and the write has given up on it. */
         void onFailure(DriveId drive, ShardException failure, boolean silent);
 
         RuntimeException tooFewDrives(WritePlan achieved);

@@ -24,7 +24,8 @@ final class ShardReadCandidates {
             ShardPlacement shard = blob.shards().get(slot);
             if (shard != null && !excluded.contains(slot)) {
                 boolean isPreferred = context.drives().isLikelyReachable(shard.drive())
-                        && !context.drives().isSuspect(shard.drive()) && context.slowDrives().mayBePreferred(shard.drive());
+                        && !context.drives().isSuspect(shard.drive())
+                        && context.slowDrives().mayBePreferred(shard.drive());
                 (isPreferred ? preferred : fallbacks).add(new ShardReadState(context, slot, shard, arrivals));
             }
         }

@@ -1,14 +1,9 @@
 package dev.anvil.blob;
 
 import dev.anvil.erasure.UnitBuffer;
-import dev.anvil.model.BlobId;
-import dev.anvil.model.DriveId;
-import dev.anvil.model.RedundancyScheme;
-import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +20,12 @@ final class SlotWrite {
     private @Nullable CompletableFuture<Void> sealing;
 
     /** @param answers receives this slot when the drive has answered its seal */
-    SlotWrite(BlobIoComponents context, int index, ShardPlacement placement, Patience patience, SingleConsumerQueue<SlotWrite> answers) {
+    SlotWrite(
+            BlobIoComponents context,
+            int index,
+            ShardPlacement placement,
+            Patience patience,
+            SingleConsumerQueue<SlotWrite> answers) {
         this.context = context;
         this.index = index;
         this.placement = placement;
@@ -46,7 +46,8 @@ final class SlotWrite {
     }
 
     void open() {
-        writer = context.drives().write(placement.drive(), placement.shard(), context.settings().writeTimeout(), patience);
+        writer = context.drives()
+                .write(placement.drive(), placement.shard(), context.settings().writeTimeout(), patience);
     }
 
     void append(UnitBuffer unit, int length, boolean last) {
@@ -69,7 +70,9 @@ final class SlotWrite {
     /** Called after each {@link Patience#INTERVAL} without an answer. */
     void waitedForSeal(long deadline) {
         if (!sealing().isDone() && System.nanoTime() - deadline >= 0) {
-            throw new ShardException(ShardFailure.UNREACHABLE, "not durable within " + context.settings().sealTimeout());
+            throw new ShardException(
+                    ShardFailure.UNREACHABLE,
+                    "not durable within " + context.settings().sealTimeout());
         }
         patience.waitedFor(sealing());
     }

@@ -125,7 +125,8 @@ final class StripeReader implements AutoCloseable {
     }
 
     private boolean isKnownToBeSlow(ShardReadState source) {
-        return context.slowDrives().isSlow(source.shard().drive()) || context.drives().isSuspect(source.shard().drive());
+        return context.slowDrives().isSlow(source.shard().drive())
+                || context.drives().isSuspect(source.shard().drive());
     }
 
     private void await(int stripe) {

@@ -2,17 +2,12 @@ package dev.anvil.blob;
 
 import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.erasure.ErasureCoder;
-import dev.anvil.erasure.UnitBuffer;
 import dev.anvil.erasure.UnitPositionSet;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import java.time.InstantSource;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Reconstructs a shard from any {@code k} others, or copies it if it only moves, one stripe at a time. */
 final class StripedRepairer implements BlobRepairer {
@@ -61,7 +56,7 @@ final class StripedRepairer implements BlobRepairer {
         try (StripeReader source =
                 new StripeReader(context, blob, 0, StripeLayout.of(blob).count(), wanted, excluded, damage)) {
             copyInto(writer, blob, slot, source, betweenStripes);
-awaitDurable(writer, answers);
+            awaitDurable(writer, answers);
             durable = true;
             context.statistics().add(Event.REBUILT_SHARD, 1);
             return newShard;
@@ -72,8 +67,7 @@ awaitDurable(writer, answers);
         }
     }
 
-    private void copyInto(
-            SlotWrite writer, BlobLayout blob, int slot, StripeReader source, Runnable betweenStripes) {
+    private void copyInto(SlotWrite writer, BlobLayout blob, int slot, StripeReader source, Runnable betweenStripes) {
         ErasureCoder coder =
                 context.coding().coder(blob.scheme().data(), blob.scheme().parity());
         UnitPositionSet lost = UnitPositionSet.of(slot);

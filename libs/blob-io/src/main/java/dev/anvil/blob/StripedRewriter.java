@@ -2,12 +2,8 @@ package dev.anvil.blob;
 
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
-import dev.anvil.model.ByteRange;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -70,7 +66,8 @@ final class StripedRewriter implements BlobRewriter {
 
         @Override
         public ShardException tooFewDrives(WritePlan achieved) {
-            return new ShardException(ShardFailure.UNREACHABLE, "not all shards were written: " + String.join("; ", failures));
+            return new ShardException(
+                    ShardFailure.UNREACHABLE, "not all shards were written: " + String.join("; ", failures));
         }
     }
 

@@ -125,7 +125,8 @@ final class WriteAttempts implements InProgressBlobWrite.Supervisor {
 
     private List<DriveId> notFailed() {
         return drives.stream()
-                .filter(drive -> !(failures.get(drive) instanceof ShardException failure && failure.wasTried()))
+                .filter(drive ->
+                        !failures.containsKey(drive) || !failures.get(drive).wasTried())
                 .toList();
     }
 
@@ -139,7 +140,8 @@ final class WriteAttempts implements InProgressBlobWrite.Supervisor {
         List<DriveId> others = working();
         others.removeIf(other -> context.hangingDrives().hangsWith(drive, other));
         // If most of the cluster seems to hang, the cause is more likely an overload, or this machine.
-        boolean mostAnswer = 2 * others.size() >= drives.size() || countNodes(others) > Math.max(1, countNodes(drives) / 2);
+        boolean mostAnswer =
+                2 * others.size() >= drives.size() || countNodes(others) > Math.max(1, countNodes(drives) / 2);
         return mostAnswer
                 && holders.stream().filter(others::contains).count() >= neededHolders
                 && isSufficient(planFor(others));
@@ -173,7 +175,8 @@ final class WriteAttempts implements InProgressBlobWrite.Supervisor {
                 .count();
         String reasons = failures.entrySet().stream()
                 .limit(RedundancyScheme.MAX_SHARDS)
-                .map(failure -> "drive " + failure.getKey() + ": " + failure.getValue().getMessage())
+                .map(failure ->
+                        "drive " + failure.getKey() + ": " + failure.getValue().getMessage())
                 .collect(Collectors.joining("; "));
         return new TooFewDrivesException(
                 blob,

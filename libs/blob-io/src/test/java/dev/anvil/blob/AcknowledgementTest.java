@@ -61,7 +61,9 @@ final class AcknowledgementTest extends OnFakeDrives {
 
                 assertThat(spareShards(blob)).as("%s %s", failed, trouble).isEqualTo(2);
                 assertThat(drives.openShards()).isZero();
-                await().pollInterval(Duration.ofMillis(5)).until(() -> drives.sealedShards() == before + blob.shards().size());
+                await().pollInterval(Duration.ofMillis(5))
+                        .until(() ->
+                                drives.sealedShards() == before + blob.shards().size());
             }
         }
     }
@@ -116,7 +118,7 @@ final class AcknowledgementTest extends OnFakeDrives {
         for (Trouble trouble : List.of(Trouble.FAILS_AFTER_FIRST_UNIT, Trouble.SILENT)) {
             for (int length : List.of(SMALL, LARGE)) {
                 blobs = givingUpAfter(NEVER);
-addNodes(drivesPerNode, drivesPerNode, drivesPerNode);
+                addNodes(drivesPerNode, drivesPerNode, drivesPerNode);
                 onNode(1, drive -> drive.trouble = trouble);
                 onNode(1, drive -> drive.suspect = trouble == Trouble.SILENT);
 
@@ -222,7 +224,11 @@ addNodes(drivesPerNode, drivesPerNode, drivesPerNode);
     private BlobLayout put(int length) throws IOException {
         byte[] body = bytes(length);
         BlobLayout blob = blobs.writer()
-                .write(BlobId.create(CLOCK.instant()), RedundancyScheme.forDrives(all.size()), all, new ByteArrayInputStream(body));
+                .write(
+                        BlobId.create(CLOCK.instant()),
+                        RedundancyScheme.forDrives(all.size()),
+                        all,
+                        new ByteArrayInputStream(body));
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         blobs.reader().read(blob, ByteRange.whole(length), BlobSink.to(content), damages::add);
         assertThat(content.toByteArray()).isEqualTo(body);

@@ -400,7 +400,7 @@ final class BlobIoFactoryTest extends OnFakeDrives {
         for (Trouble trouble : List.of(Trouble.DEAD, Trouble.FULL, Trouble.FAILS_AFTER_FIRST_UNIT)) {
             for (int length : List.of(SMALL, 3 * UNIT, 30 * UNIT)) {
                 List<DriveId> six = drives.add(6);
-six.subList(1, 6).forEach(drive -> drives.get(drive).trouble = trouble);
+                six.subList(1, 6).forEach(drive -> drives.get(drive).trouble = trouble);
                 assertThatThrownBy(() -> write(FOUR_TWO, six, bytes(length)))
                         .isInstanceOfSatisfying(
                                 TooFewDrivesException.class,

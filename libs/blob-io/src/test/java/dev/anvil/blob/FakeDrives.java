@@ -148,10 +148,10 @@ final class FakeDrives implements DrivesClient {
                     CompletableFuture.failedFuture(new ShardException(ShardFailure.DRIVE_FAILED, "failed"));
                 case FULL -> CompletableFuture.failedFuture(new ShardException(ShardFailure.DRIVE_FULL, "full"));
                 case SILENT -> {
-CompletableFuture<Void> answer = new CompletableFuture<>();
-drive.unanswered.add(() -> answer.complete(seal().join()));
-yield answer;
-}
+                    CompletableFuture<Void> answer = new CompletableFuture<>();
+                    drive.unanswered.add(() -> answer.complete(seal().join()));
+                    yield answer;
+                }
                 case NONE, CORRUPT -> {
                     drive.open.remove(shard);
                     drive.sealed.put(shard, units);

@@ -30,7 +30,9 @@ abstract class OnFakeDrives {
     static final BlobIoSettings SETTINGS = new BlobIoSettings(
             UNIT,
             SMALL,
-Duration.ofMillis(100), Duration.ofSeconds(30), Duration.ofSeconds(30),
+            Duration.ofMillis(100),
+            Duration.ofSeconds(30),
+            Duration.ofSeconds(30),
             Duration.ofMillis(50),
             Duration.ofSeconds(5),
             Duration.ofMillis(200),

@@ -26,7 +26,8 @@ public final class PlacementView {
                     throw new IllegalArgumentException("drive " + a.id() + " occurs twice in the view, on the nodes "
                             + a.node() + " and " + b.node());
                 }));
-        this.writable = new Rendezvous(drives.stream().filter(PlacementDrive::takesNewShards).toList());
+        this.writable = new Rendezvous(
+                drives.stream().filter(PlacementDrive::takesNewShards).toList());
     }
 
     public List<PlacementDrive> drives() {

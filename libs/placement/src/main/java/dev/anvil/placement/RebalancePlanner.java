@@ -99,7 +99,7 @@ public final class RebalancePlanner {
     private final int smallBytes;
     private final int domainCount;
     private final int writableDrives;
-private final RedundancyScheme widest;
+    private final RedundancyScheme widest;
     private final Map<RedundancyScheme, ToleratedFailures> reachable = new HashMap<>();
     private final Map<Integer, List<Drive>> emptiestByDomain = new HashMap<>();
     private List<Drive> emptiest = List.of();
@@ -133,7 +133,8 @@ private final RedundancyScheme widest;
         Map<Integer, Integer> writablePerNode = drives.values().stream()
                 .filter(drive -> drive.hasRoomFor(0))
                 .collect(Collectors.toMap(drive -> drive.domains[NODE], _ -> 1, Integer::sum));
-        this.writableDrives = writablePerNode.values().stream().mapToInt(Integer::intValue).sum();
+        this.writableDrives =
+                writablePerNode.values().stream().mapToInt(Integer::intValue).sum();
         this.widest = RedundancyScheme.forDrives(Math.max(1, writableDrives)).forNodes(writablePerNode.values());
     }
 

@@ -55,7 +55,9 @@ final class PlacementTest {
         }
         drives.add(new PlacementDrive(drive(), node(), "a", 0, DriveState.UP));
         List<DriveId> candidates = new PlacementView(drives).drivesFor(BlobId.create(BIRTH));
-        assertThat(candidates).containsExactly(drives.getFirst().id());
+        assertThat(candidates)
+                .as("up and suspect")
+                .containsExactlyInAnyOrder(drives.get(0).id(), drives.get(1).id());
     }
 
     @RunsIn(Level.CI)

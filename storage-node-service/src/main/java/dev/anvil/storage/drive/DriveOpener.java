@@ -148,7 +148,7 @@ final class DriveOpener implements AutoCloseable {
         long limit = OpenFileLimit.ofProcess();
         long segments = drives.open().stream()
                 .mapToLong(drive -> drive.drive().status().totalBytes())
-.map(bytes -> bytes / settings.engine(bytes).segmentBytes())
+                .map(bytes -> bytes / settings.engine(bytes).segmentBytes())
                 .sum();
         if (OpenFileLimit.isTooLow(limit, segments)) {
             LOG.warn(
@@ -351,8 +351,14 @@ final class DriveOpener implements AutoCloseable {
                         + " is a copy of another open drive: remove one of them");
             }
             String device = Files.getFileStore(folder).name();
-            Drive drive =
-                    Drive.open(disk, superblock, settings.engine(disk.totalBytes()), settings.scrub(), indexBytes(), clock, random);
+            Drive drive = Drive.open(
+                    disk,
+                    superblock,
+                    settings.engine(disk.totalBytes()),
+                    settings.scrub(),
+                    indexBytes(),
+                    clock,
+                    random);
             registerForClose(folder, drive);
             drive.status()
                     .warnings()

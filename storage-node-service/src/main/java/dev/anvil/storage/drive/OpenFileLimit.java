@@ -23,7 +23,8 @@ final class OpenFileLimit {
     /** Large drives get larger segments, up to the size of the reserve, into which compaction copies a segment. */
     static long segmentBytesFor(long driveBytes) {
         DriveSettings usual = DriveSettings.DEFAULTS;
-        return Math.clamp(Long.highestOneBit(driveBytes / SEGMENTS_PER_DRIVE), usual.segmentBytes(), usual.reserveBytes());
+        return Math.clamp(
+                Long.highestOneBit(driveBytes / SEGMENTS_PER_DRIVE), usual.segmentBytes(), usual.reserveBytes());
     }
 
     /** Returns whether full drives would need more than half of the files; the rest is for connections. */

@@ -90,7 +90,8 @@ final class ShardIndex {
     String describeLimit() {
         return maxShards() == maxCount(MAX_BITS)
                 ? "a drive can have " + maxCount(MAX_BITS) + " shards; add drives"
-                : "it may use " + Math.ceilDiv(maxHeapBytes, 1 << 20) + " MiB of the heap; double the memory of the node, or its -Xmx";
+                : "it may use " + Math.ceilDiv(maxHeapBytes, 1 << 20)
+                        + " MiB of the heap; double the memory of the node, or its -Xmx";
     }
 
     private int maxShardsBeside(long otherBytes) {

@@ -17,7 +17,8 @@ class OpenFileLimitTest {
     void sixDrivesOfTwentyTerabytesFitTheLimitOfTheService() {
         long drive = 20_000_000_000_000L;
 
-        assertThat(OpenFileLimit.isTooLow(1 << 20, 6 * drive / OpenFileLimit.segmentBytesFor(drive))).isFalse();
+        assertThat(OpenFileLimit.isTooLow(1 << 20, 6 * drive / OpenFileLimit.segmentBytesFor(drive)))
+                .isFalse();
         assertThat(OpenFileLimit.segmentBytesFor(drive / 10)).isEqualTo(SEGMENT);
     }
 

@@ -249,7 +249,8 @@ class ChartTest {
 
     @Test
     void memoryOfStorageNodesGrowsWithTheirDrivesUnlessItIsGiven() {
-        assertThat(Chart.renderWith("storage.drives.count=6", "storage.drives.size=20Ti")).contains("memory: 42Gi");
+        assertThat(Chart.renderWith("storage.drives.count=6", "storage.drives.size=20Ti"))
+                .contains("memory: 42Gi");
         assertThat(Chart.renderWith("storage.resources.limits.memory=7Gi")).contains("memory: 7Gi");
     }
 

@@ -39,14 +39,19 @@ public interface DriveAddresses {
                 return call.get(BlobIoSettings.DEFAULT.downTimeout().toNanos(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException _) {
                 if (!isUp(drive) && call.cancel(true)) {
-                    throw Status.UNAVAILABLE.withDescription("the drive is not up and does not answer").asRuntimeException();
+                    throw Status.UNAVAILABLE
+                            .withDescription("the drive is not up and does not answer")
+                            .asRuntimeException();
                 }
             } catch (ExecutionException e) {
                 throw Status.fromThrowable(e).asRuntimeException(Status.trailersFromThrowable(e));
             } catch (InterruptedException e) {
                 call.cancel(true);
                 Thread.currentThread().interrupt();
-                throw Status.CANCELLED.withDescription("interrupted").withCause(e).asRuntimeException();
+                throw Status.CANCELLED
+                        .withDescription("interrupted")
+                        .withCause(e)
+                        .asRuntimeException();
             }
         }
     }

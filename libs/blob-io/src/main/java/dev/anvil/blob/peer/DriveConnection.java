@@ -126,9 +126,11 @@ final class DriveConnection {
                 for (ShardId shard : shards.subList(from, Math.min(shards.size(), from + MAX_DELETES))) {
                     request.addShardIds(UuidBytes.of(shard.value()));
                 }
-                var _ = addresses.awaitWhileUp(drive, ShardServiceGrpc.newFutureStub(channel)
-                        .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
-                        .deleteShards(request.build()));
+                var _ = addresses.awaitWhileUp(
+                        drive,
+                        ShardServiceGrpc.newFutureStub(channel)
+                                .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
+                                .deleteShards(request.build()));
             }
         } catch (StatusRuntimeException e) {
             ShardException failure = GrpcShardExceptionFactory.of(drive, e.getStatus(), e.getTrailers());
@@ -150,8 +152,7 @@ final class DriveConnection {
     /** gRPC's backoff between connection attempts grows to minutes, which is too long for a node that has returned. */
     private void resetBackoff() {
         long now = System.nanoTime();
-        if (now - reconnectedNanos > RECONNECT_NANOS
-                && cannotConnect()) {
+        if (now - reconnectedNanos > RECONNECT_NANOS && cannotConnect()) {
             reconnectedNanos = now;
             channel.resetConnectBackoff();
         }

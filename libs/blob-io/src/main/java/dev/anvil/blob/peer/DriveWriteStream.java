@@ -327,7 +327,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         stateLock.lock();
         try {
             progress.complete(null);
-stateChanged.signalAll();
+            stateChanged.signalAll();
         } finally {
             stateLock.unlock();
         }

@@ -18,7 +18,7 @@ final class GrpcShardWriter implements ShardWriter {
     private final DriveWriteStream stream;
     private final ShardId shard;
     private final Duration timeout;
-private final Patience patience;
+    private final Patience patience;
     private final CompletableFuture<Void> result;
     private int units;
     private long length;
@@ -28,14 +28,17 @@ private final Patience patience;
         this.stream = stream;
         this.shard = shard;
         this.timeout = timeout;
-this.patience = patience;
+        this.patience = patience;
         this.result = stream.register(shard);
     }
 
     @Override
     public void append(byte[] array, int offset, int count) {
         requireOpen();
-        stream.send(new OutgoingShardWriteFrame(null, shard, unit(array, offset, count), new End.None()), timeout, patience);
+        stream.send(
+                new OutgoingShardWriteFrame(null, shard, unit(array, offset, count), new End.None()),
+                timeout,
+                patience);
     }
 
     @Override
@@ -85,7 +88,8 @@ this.patience = patience;
         // the shard after its timeout.
         Thread.startVirtualThread(() -> {
             try {
-                stream.send(new OutgoingShardWriteFrame(null, shard, null, new End.Abort()), timeout, Patience.unlimited());
+                stream.send(
+                        new OutgoingShardWriteFrame(null, shard, null, new End.Abort()), timeout, Patience.unlimited());
             } catch (ShardException _) {
                 return;
             }

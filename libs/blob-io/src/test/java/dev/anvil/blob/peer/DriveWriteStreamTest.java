@@ -104,7 +104,8 @@ final class DriveWriteStreamTest {
 
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
 
-        assertThatThrownBy(() -> stream.awaitReady(Duration.ZERO, Patience.unlimited())).isInstanceOf(ShardException.class);
+        assertThatThrownBy(() -> stream.awaitReady(Duration.ZERO, Patience.unlimited()))
+                .isInstanceOf(ShardException.class);
         assertThat(stream.isClosed()).isTrue();
     }
 

@@ -81,13 +81,17 @@ final class GrpcDrivesClientIT {
                     new ClusterSecretProof(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
                     new InProcessServerRegistry(),
                     Optional.empty()),
-new DriveAddresses() {
-@Override
-public Optional<HostPort> addressOf(DriveId drive) { return Optional.ofNullable(addresses.get(drive)); }
+            new DriveAddresses() {
+                @Override
+                public Optional<HostPort> addressOf(DriveId drive) {
+                    return Optional.ofNullable(addresses.get(drive));
+                }
 
-@Override
-public boolean isSuspect(DriveId drive) { return suspects.contains(drive); }
-},
+                @Override
+                public boolean isSuspect(DriveId drive) {
+                    return suspects.contains(drive);
+                }
+            },
             BlobIoSettings.DEFAULT,
             buffers,
             () -> Optional.of(STAMP));
@@ -238,10 +242,16 @@ public boolean isSuspect(DriveId drive) { return suspects.contains(drive); }
         for (DriveId drive : ids) {
             // Fills the buffers between client and drive, until a write blocks and its stream is abandoned.
             assertThatThrownBy(() -> {
-                for (int i = 0; i < 1_000; i++) {
-                    drives.write(drive, ShardId.create(Instant.now()), Duration.ofMillis(100), Patience.unlimited()).append(unit, 0, unit.length);
-                }
-            }).hasMessageContaining("accepted no data");
+                        for (int i = 0; i < 1_000; i++) {
+                            drives.write(
+                                            drive,
+                                            ShardId.create(Instant.now()),
+                                            Duration.ofMillis(100),
+                                            Patience.unlimited())
+                                    .append(unit, 0, unit.length);
+                        }
+                    })
+                    .hasMessageContaining("accepted no data");
         }
         gate.countDown();
         assertThat(write(bytes(MEBIBYTE)).missingSlots()).isEmpty();
@@ -304,7 +314,7 @@ public boolean isSuspect(DriveId drive) { return suspects.contains(drive); }
 
     @Test
     void writeWithTooFewNodesFailsAndLeavesNoShards() {
-IntStream.range(0, 5).forEach(index -> node(index).close());
+        IntStream.range(0, 5).forEach(index -> node(index).close());
         assertThatThrownBy(() -> write(bytes(3 * MEBIBYTE)))
                 .isInstanceOf(TooFewDrivesException.class)
                 .hasMessageContaining(ids.getFirst().toString());

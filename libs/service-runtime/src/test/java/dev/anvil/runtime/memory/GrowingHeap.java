@@ -16,8 +16,11 @@ final class GrowingHeap {
         while (live.size() < Integer.parseInt(arguments[0])) {
             live.add(new byte[1 << 20]);
         }
-        await().forever().until(() -> live.isEmpty() || ManagementFactory.getGarbageCollectorMXBeans().stream()
-                .anyMatch(collector -> collector.getName().equals("MarkSweepCompact") && collector.getCollectionCount() > 0));
+        await().forever()
+                .until(() -> live.isEmpty()
+                        || ManagementFactory.getGarbageCollectorMXBeans().stream()
+                                .anyMatch(collector -> collector.getName().equals("MarkSweepCompact")
+                                        && collector.getCollectionCount() > 0));
         System.out.println("usual heap: " + (JvmMemory.heapBytes() >> 20) + " MiB");
     }
 }

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SoftHeapLimitTest {
     @ParameterizedTest
     @CsvSource({"-XX:MaxRAM=4g, 100, 32", "-Xmx256m, 0, 256"})
-    void heapGrowsBeyondThePartOfClientsUnlessItsSizeIsGiven(String option, String liveMib, int usualMib, @TempDir Path folder) throws Exception {
+    void heapGrowsBeyondThePartOfClientsUnlessItsSizeIsGiven(
+            String option, String liveMib, int usualMib, @TempDir Path folder) throws Exception {
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
