@@ -1,5 +1,6 @@
 package dev.anvil.standalone.standby;
 
+import java.util.Collection;
 import dev.anvil.cli.instance.PostgresProcesses;
 import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.postgres.PostgresTools;
@@ -132,12 +133,21 @@ final class StandbyDrives {
     }
 
     private Stream<Usable> onOtherDisks() {
-        return usable.stream().filter(drive -> !drive.disk().equals(primaryDisk));
+        return usable.stream().filter(drive -> !drive.disk().overlaps(primaryDisk));
+    }
+
+    /** Volumes that share a device count as one disk. */
+    private Collection<List<String>> driveIdsByDisk() {
+        List<Disk> disks = onOtherDisks().map(Usable::disk).toList();
+        return onOtherDisks()
+                .collect(Collectors.groupingBy(
+                        drive -> drive.disk().mergedWith(disks),
+                        Collectors.mapping(drive -> drive.findings().driveId(), Collectors.toList())))
+                .values();
     }
 
     int wantedStandbys() {
-        return (int) Math.min(
-                Quorum.MAX_STANDBYS, onOtherDisks().map(Usable::disk).distinct().count());
+        return Math.min(Quorum.MAX_STANDBYS, driveIdsByDisk().size());
     }
 
     Witnesses witnessesFor(Quorum quorum) {
@@ -145,12 +155,8 @@ final class StandbyDrives {
             // A record that promises nothing does no harm when it is outdated.
             return Witnesses.NONE;
         }
-        Map<Disk, List<String>> byDisk = onOtherDisks()
-                .collect(Collectors.groupingBy(
-                        Usable::disk,
-                        Collectors.mapping(drive -> drive.findings().driveId(), Collectors.toList())));
         return Witnesses.onDisks(
-                byDisk.values(), options.inNetwork() || onOtherDisks().count() < usable.size());
+                driveIdsByDisk(), options.inNetwork() || onOtherDisks().count() < usable.size());
     }
 
     List<StandbyDrive.Standby> active() {
@@ -264,7 +270,7 @@ final class StandbyDrives {
                                 .filter(standby -> !lowOnSpace.contains(standby.name()))
                                 .count()
                         < Quorum.MAX_STANDBYS
-                && active.stream().noneMatch(standby -> standby.place().disk().equals(place.disk()));
+                && active.stream().noneMatch(standby -> standby.place().disk().overlaps(place.disk()));
     }
 
     private long neededBytes(PrimarySession session, Duration now) {

@@ -370,6 +370,20 @@ class ReplicatedPostgresIT {
     }
 
     @Test
+    void volumesThatShareADeviceGetOneCopyAndNoneBesideThePrimary() throws Exception {
+        List<String> volumes = List.of("sda", "sda+sdb", "sdc+sdd", "sdd+sde");
+        start(new StandbyOptions(
+                folder,
+                drives.subList(0, 3),
+                secrets(KEY),
+                false,
+                System.getenv(),
+                path -> new Disk(volumes.get(drives.indexOf(path) + 1), false)));
+
+        assertThat(copies()).hasSize(1).doesNotContain(drives.getFirst());
+    }
+
+    @Test
     void theFirstDriveOfTheOnlyOtherDiskMayBeLost() throws Exception {
         StandbyOptions options = new StandbyOptions(
                 folder,

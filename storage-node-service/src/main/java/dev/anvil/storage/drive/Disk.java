@@ -1,5 +1,8 @@
 package dev.anvil.storage.drive;
 
+import java.util.stream.Stream;
+import java.util.Collections;
+import java.util.Collection;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +57,7 @@ public record Disk(String name, boolean rotating) {
         }
         Set<String> names = new TreeSet<>();
         boolean rotating = false;
-        for (Path disk : disksBelow(device)) {
+        for (Path disk : disksBelow(btrfs ? devicesOfBtrfs(device, sysfs) : List.of(device))) {
             names.add(disk.getFileName().toString());
             Path rotational = disk.resolve("queue/rotational");
             rotating |=
@@ -63,23 +66,60 @@ public record Disk(String name, boolean rotating) {
         return Optional.of(new Disk(String.join("+", names), rotating));
     }
 
+    /** Returns whether the failure of one device can destroy both. */
+    public boolean overlaps(Disk other) {
+        return !Collections.disjoint(devices(), other.devices());
+    }
+
+    /**
+     * Joins this disk with those that overlap it, directly or through others, so that each device belongs to one
+     * result. Pass only disks that Anvil uses: a boot partition that is mirrored to all devices would join them all.
+     */
+    public Disk mergedWith(Collection<Disk> others) {
+        Set<String> merged = new TreeSet<>(devices());
+        boolean rotates = rotating;
+        for (Disk other : others) {
+            if (overlaps(other)) {
+                merged.addAll(other.devices());
+                rotates |= other.rotating;
+            }
+        }
+        Disk result = new Disk(String.join("+", merged), rotates);
+        return result.equals(this) ? this : result.mergedWith(others);
+    }
+
+    private List<String> devices() {
+        return List.of(name.split("\\+", -1));
+    }
+
     /** The result ends with a slash. */
     private static String mountPoint(List<String> fields) {
         String path = fields.get(MOUNT_POINT_FIELD).replace("\\040", " ");
         return path.endsWith("/") ? path : path + "/";
     }
 
-    private static List<Path> disksBelow(Path device) throws IOException {
-        Path whole = device.resolve(Files.exists(device.resolve("partition")) ? ".." : ".")
-                .toRealPath();
-        File[] parts = whole.resolve("slaves").toFile().listFiles();
-        if (parts == null || parts.length == 0) {
-            return List.of(whole);
-        }
+    /** The table of mounts names only one of them. */
+    private static List<Path> devicesOfBtrfs(Path device, Path sysfs) {
+        return entriesOf(sysfs.resolve("fs/btrfs")).stream()
+                .map(fileSystem -> fileSystem.resolve("devices"))
+                .filter(devices -> Files.exists(devices.resolve(device.getFileName())))
+                .findAny()
+                .map(Disk::entriesOf)
+                .orElse(List.of(device));
+    }
+
+    private static List<Path> disksBelow(List<Path> devices) throws IOException {
         List<Path> disks = new ArrayList<>();
-        for (File part : parts) {
-            disks.addAll(disksBelow(part.toPath()));
+        for (Path device : devices) {
+            Path whole = device.resolve(Files.exists(device.resolve("partition")) ? ".." : ".")
+                    .toRealPath();
+            List<Path> parts = entriesOf(whole.resolve("slaves"));
+            disks.addAll(parts.isEmpty() ? List.of(whole) : disksBelow(parts));
         }
         return disks;
+    }
+
+    private static List<Path> entriesOf(Path folder) {
+        return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Stream::of).map(File::toPath).toList();
     }
 }

@@ -371,7 +371,7 @@ final class DriveOpener implements AutoCloseable {
             return new LocalDrive.Open(
                     folder,
                     drive,
-                    SharedFileSystemDetector.diskId(folder, node),
+                    SharedFileSystemDetector.disk(folder),
                     device,
                     claim.superblock().isEmpty() ? replacedIfEmpty : Optional.empty());
         } catch (IOException | RuntimeException e) {

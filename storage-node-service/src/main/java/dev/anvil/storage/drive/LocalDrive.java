@@ -12,11 +12,11 @@ public sealed interface LocalDrive {
     /**
      * An open drive, which may have failed since.
      *
-     * @param diskId identifies the disk of the folder in the cluster
-     * @param device the name of that file system on this machine, such as /dev/sdc1
+     * @param disk the disk of the folder, if it is known
+     * @param device the name of its file system on this machine, such as /dev/sdc1
      * @param replaced the missing drive whose place this one takes, if it has just been created
      */
-    record Open(Path folder, Drive drive, long diskId, String device, Optional<DriveId> replaced)
+    record Open(Path folder, Drive drive, Optional<Disk> disk, String device, Optional<DriveId> replaced)
             implements LocalDrive {
         public DriveId id() {
             return drive.superblock().drive();

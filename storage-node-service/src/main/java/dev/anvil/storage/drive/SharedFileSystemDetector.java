@@ -12,7 +12,7 @@ import java.util.UUID;
 
 /** Detects drives that are folders of the same file system, as on a laptop, and therefore share its free space. */
 final class SharedFileSystemDetector {
-    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+    private static final Optional<String> BOOT_ID = readBootId();
 
     private SharedFileSystemDetector() {}
 
@@ -46,24 +46,29 @@ final class SharedFileSystemDetector {
         }
     }
 
-    /**
-     * Identifies the {@link Disk} among those of all machines. On Linux, all nodes and containers of a machine get the
-     * same id for it; elsewhere only the drives of one node do.
-     */
-    static long diskId(Path folder, NodeId node) {
+    /** Returns empty if the platform does not tell. */
+    static Optional<Disk> disk(Path folder) {
         try {
-            String name = machine(node) + " " + Disk.of(folder).name();
-            return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
+            return Optional.of(Disk.of(folder));
         } catch (IOException | UnsupportedOperationException _) {
-            return DriveView.UNKNOWN_DISK;
+            return Optional.empty();
         }
     }
 
-    private static String machine(NodeId node) {
+    /**
+     * Identifies the {@link Disk} among those of all machines. On Linux, all nodes and containers of a machine get the
+     * same id for it; elsewhere only the drives of one node do. Overlapping disks of a node get the same id.
+     */
+    static long diskId(Disk disk, List<Disk> disksOfNode, NodeId node) {
+        String name = BOOT_ID.orElseGet(node::toString) + " " + disk.mergedWith(disksOfNode).name();
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
+    }
+
+    private static Optional<String> readBootId() {
         try {
-            return Files.readString(BOOT_ID);
+            return Optional.of(Files.readString(Path.of("/proc/sys/kernel/random/boot_id")));
         } catch (IOException _) {
-            return node.toString();
+            return Optional.empty();
         }
     }
 }

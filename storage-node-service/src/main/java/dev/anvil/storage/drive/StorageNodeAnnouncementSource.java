@@ -45,9 +45,11 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
         if (known == null) {
             return Optional.empty();
         }
+        List<LocalDrive.Open> open = List.copyOf(drives.open());
+        List<Disk> disks = open.stream().flatMap(drive -> drive.disk().stream()).toList();
         // Drives that cannot be opened count too, so that a broken disk does not reduce the redundancy of new objects.
         List<DriveView> views = Stream.concat(
-                        drives.open().stream().map(StorageNodeAnnouncementSource::view),
+                        open.stream().map(drive -> view(drive, disks)),
                         drives.unavailable().entrySet().stream().map(drive -> view(drive.getKey(), drive.getValue())))
                 .toList();
         return Optional.of(new NodeAnnouncement(drives.node(), NodeRole.STORAGE, known, settings.zone(), views));
@@ -65,7 +67,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                 new DriveView.Details(folder(refused), "", refused.problem(), Optional.empty()));
     }
 
-    private static DriveView view(LocalDrive.Open open) {
+    private DriveView view(LocalDrive.Open open, List<Disk> disks) {
         DriveStatus status = open.drive().status();
         // A failed drive still serves reads as a last resort, since parts of it may be readable.
         boolean healthy = status.failure().isEmpty();
@@ -75,7 +77,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                 status.usedBytes(),
                 healthy && !status.isFull(),
                 healthy,
-                open.diskId(),
+                open.disk().map(disk -> SharedFileSystemDetector.diskId(disk, disks, drives.node())).orElse(DriveView.UNKNOWN_DISK),
                 new DriveView.Space(status.usableBytes(), Math.max(0, status.usedBytes() - status.liveBytes())),
                 new DriveView.Details(folder(open), open.device(), problem(status), open.replaced()));
     }

@@ -1,5 +1,8 @@
 package dev.anvil.storage.drive;
 
+import java.util.stream.Stream;
+import java.util.List;
+import dev.anvil.model.NodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -69,6 +72,26 @@ class DiskTest {
     })
     void aFolderIsOnTheDevicesBelowItsFileSystem(Path folder, String name, boolean rotating) throws IOException {
         assertThat(Disk.of(folder, MOUNTS, sysfs)).contains(new Disk(name, rotating));
+    }
+
+    @Test
+    void volumesThatShareADeviceGetOneId() {
+        NodeId node = NodeId.create();
+        List<Disk> disks = Stream.of("sda+sdb", "sdd", "sdc+sdd", "sdb+sdc", "sdaa")
+                .map(name -> new Disk(name, false))
+                .toList();
+        List<Long> ids = disks.stream().map(disk -> SharedFileSystemDetector.diskId(disk, disks, node)).toList();
+
+        assertThat(ids.subList(0, 4)).containsOnly(ids.getFirst()).doesNotContain(ids.getLast());
+    }
+
+    @Test
+    void btrfsIsOnAllItsDevices() throws IOException {
+        Path devices = sysfs.resolve("fs/btrfs/id/devices");
+        link(devices, "sdb", sysfs.resolve("devices/sdb"));
+        link(devices, "sda2", sysfs.resolve("devices/sda/sda2"));
+
+        assertThat(Disk.of(Path.of("/subvolume"), MOUNTS, sysfs)).contains(new Disk("sda+sdb", true));
     }
 
     @Test

@@ -166,12 +166,12 @@ class DriveOpenerTest {
     }
 
     @Test
-    void onlyFoldersOfOneFileSystemHaveTheSameDiskId(@TempDir(factory = OtherFileSystem.class) Path disk)
+    void onlyFoldersOfOneFileSystemHaveTheSameDisk(@TempDir(factory = OtherFileSystem.class) Path disk)
             throws IOException {
         Files.createSymbolicLink(root.resolve("disk-3"), disk);
         try (DriveOpener opener = opener("disk-1", "disk-2", "disk-3")) {
             assertThat(opener.openAll().open().stream()
-                            .collect(Collectors.groupingBy(LocalDrive.Open::diskId))
+                            .collect(Collectors.groupingBy(LocalDrive.Open::disk))
                             .values())
                     .extracting(List::size)
                     .containsExactlyInAnyOrder(2, 1);
