@@ -36,6 +36,8 @@ record InstanceStatus(
         String coder,
         @Nullable Rebalancing rebalancing,
         List<String> warnings) {
+    private static final int NEEDS_ATTENTION = 3;
+
     /** A service and its address. */
     record Service(String name, String address, String state) {}
 
@@ -93,6 +95,17 @@ record InstanceStatus(
                 "",
                 null,
                 warning.stream().toList());
+    }
+
+    /** A degraded store fails only on request, because a health check would restart it during its repair. */
+    int exitCode(boolean checkRedundancy) {
+        if (!state.equals(InstanceStatusReader.READY)) {
+            return 1;
+        }
+        boolean isFine = redundancy != null
+                && redundancy.state() == RedundancyReport.State.COMPLETE
+                && !redundancy.backup().needsAttention();
+        return checkRedundancy && !isFine ? NEEDS_ATTENTION : 0;
     }
 
     /**

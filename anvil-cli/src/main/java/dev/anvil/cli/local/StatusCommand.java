@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
         name = "status",
         description = "Show the state of an instance on this machine: services, ports, drives, redundancy.",
         mixinStandardHelpOptions = true,
-        footer = {"", "Exit code 0 if it is ready, otherwise 1."})
+        footer = {"", "Exit code 0 if it is ready, even if it is degraded (see --check), otherwise 1."})
 public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private final DataFolderOption data = new DataFolderOption();
@@ -22,6 +22,11 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--memory", description = "Also list the memory that is used for clients, with its limits.")
     private boolean memory;
 
+    @Option(
+            names = "--check",
+            description = "Exit with 3 if the redundancy is not complete, or a backup has failed or is overdue.")
+    private boolean check;
+
     @Mixin
     private final CommandOutputMixin output = new CommandOutputMixin();
 
@@ -29,6 +34,6 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         InstanceStatus status = new InstanceStatusReader(data.folder()).status();
         output.show(status, () -> status.text(tasks, memory));
-        return status.state().equals(InstanceStatusReader.READY) ? 0 : 1;
+        return status.exitCode(check);
     }
 }

@@ -18,6 +18,13 @@ import org.junit.jupiter.api.Test;
 
 class InstanceStatusTest {
     @Test
+    void aDegradedStoreFailsOnlyTheCheck() {
+        assertThat(instance().exitCode(false)).isZero();
+        assertThat(instance().exitCode(true)).isEqualTo(3);
+        assertThat(InstanceStatus.stopped("./anvil-data").exitCode(true)).isOne();
+    }
+
+    @Test
     void showsSpaceRedundancyAndTheFolderOfAFailedDrive() {
         assertThat(instance().text(false, false))
                 .contains("1.0 KiB used, 3.0 MiB free, which is room for up to 2.0 MiB of objects")

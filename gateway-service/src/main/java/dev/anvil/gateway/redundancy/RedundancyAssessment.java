@@ -90,7 +90,7 @@ final class RedundancyAssessment {
      * first to confirm it. PostgreSQL does not tell the zones of its servers.
      */
     private static Tolerance toleranceOf(CatalogueServer server) {
-        int copies = Math.min(server.quorum(), server.synchronousStandbys());
+        int copies = Math.min(server.quorum(), server.synchronousStandbys() - server.unverifiedStandbys());
         int local = (int) server.standbys().stream()
                 .filter(standby -> standby.confirmsCommits() && standby.sameMachine())
                 .count();
@@ -308,6 +308,11 @@ final class RedundancyAssessment {
                     copiesOf(server),
                     "No object can be read without it. Give it a standby, with synchronous_standby_names and"
                             + " synchronous_commit = on. A managed server may have one that Anvil cannot see."));
+        } else if (server.unverifiedStandbys() > 0) {
+            findings.add(new Finding(
+                    Severity.WARN,
+                    copiesOf(server),
+                    "A copy counts only if Anvil can see that it is up to date. Grant pg_monitor to Anvil's role."));
         } else if (server.missingStandbys() > 0) {
             findings.add(new Finding(
                     Severity.WARN,
@@ -333,7 +338,12 @@ final class RedundancyAssessment {
     }
 
     private static String onlyCatalogue(CatalogueServer server) {
-        return server.host() + " has the only catalogue";
+        if (server.standbys().isEmpty()) {
+            return server.host() + " has the only catalogue";
+        }
+        return server.standbys().stream().allMatch(Standby::sameMachine)
+                ? "The catalogue and all its copies are on " + server.host()
+                : "The catalogue at " + server.host() + " does not wait for a copy on another machine";
     }
 
     private String countingProgress() {

@@ -139,8 +139,8 @@ class RedundancyReporterTest {
         useThreeNodes();
         expect(
                 State.COMPLETE,
-                "8+4. Survives the loss of 2 disks. node1 has the only catalogue.",
-                "WARN node1 has the only catalogue");
+                "8+4. Survives the loss of 2 disks. The catalogue and all its copies are on node1.",
+                "WARN The catalogue and all its copies are on node1");
     }
 
     @Test
@@ -158,9 +158,18 @@ class RedundancyReporterTest {
     @Test
     void objectsThatWereWrittenBeforeAJoinSurviveNoNode() {
         view = view(3, 2, false, 0);
-        servers = List.of(external(1, new Standby("a", "", Standby.State.CONNECTED, null, false)));
+        servers = List.of(external(1, new Standby("a", "", Standby.State.SYNCHRONOUS, 0L, false)));
         assertThat(reporter.report().nodes()).isZero();
         assertThat(reporter.report().weakestPart()).contains("500 objects have too many shards on one node");
+    }
+
+    @Test
+    void aStandbyWhoseStateIsHiddenDoesNotCount() {
+        useThreeNodes();
+        servers = List.of(external(1, new Standby("a", "", Standby.State.CONNECTED, null, false)));
+        String title = "The catalogue at db:5432 has 1 unverified copy";
+        expect(State.COMPLETE, "8+4. Not known to survive the loss of a disk. " + title + ".", "WARN " + title);
+        assertThat(reporter.report().nodes()).isZero();
     }
 
     @Test

@@ -16,7 +16,10 @@ import dev.anvil.model.redundancy.RedundancyReport.State;
 import dev.anvil.model.redundancy.RedundancyReport.StoredObjects;
 import java.time.Instant;
 
-/** Reads the answer of a gateway about the redundancy. */
+/**
+ * Reads the answer of a gateway about the redundancy. It cannot use {@code CopiesProtoConverter}, because the client
+ * must not depend on the libraries of the services.
+ */
 final class RedundancyResponseReader {
     private RedundancyResponseReader() {}
 

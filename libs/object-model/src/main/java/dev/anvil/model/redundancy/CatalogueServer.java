@@ -79,6 +79,11 @@ public record CatalogueServer(
         return (int) standbys.stream().filter(Standby::confirmsCommits).count();
     }
 
+    /** Returns how many of the synchronous standbys are known only by their names, and may be far behind. */
+    public int unverifiedStandbys() {
+        return (int) standbys.stream().filter(standby -> standby.state() == Standby.State.CONNECTED).count();
+    }
+
     public int missingStandbys() {
         return Math.max(0, wantedStandbys - synchronousStandbys());
     }
@@ -90,9 +95,10 @@ public record CatalogueServer(
             return "no visible synchronous copy";
         }
         int all = Math.max(present, wantedStandbys);
+        String kind = unverifiedStandbys() > 0 ? " unverified " : " synchronous ";
         return all == 0
                 ? "no copy"
-                : (present < all ? present + " of " : "") + all + " synchronous " + (all == 1 ? "copy" : "copies");
+                : (present < all ? present + " of " : "") + all + kind + (all == 1 ? "copy" : "copies");
     }
 
     public CatalogueServer withStandbys(List<Standby> others) {

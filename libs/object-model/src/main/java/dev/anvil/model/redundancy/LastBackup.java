@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest complete backup of the catalogue that Anvil has created.
+ * The newest finished backup of the catalogue that Anvil has created.
  *
  * @param time null if there is none
  * @param overdue whether it is older than two intervals of the schedule
