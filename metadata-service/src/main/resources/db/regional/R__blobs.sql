@@ -62,6 +62,7 @@ language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = o
 declare
     nothing bytea := decode(repeat('00', 32), 'hex');
     retired uuid[] := array(select blob_id from blob where retired_from = any (p_blobs));
+    lost uuid[] := (select lost_drives from census where only_row);
 begin
     -- In the order of their ids, so that two workers with the same blobs do not deadlock.
     perform from blob where blob_id = any (p_blobs || retired) order by blob_id for update;
@@ -74,6 +75,15 @@ begin
     )
     insert into outbox (type, subject, due)
     select task_type('RECLAIM_BLOB'), blob_id::text, clock_timestamp() from released;
+    -- Shards on lost drives were not really deleted. If such a drive returns, its sweep must expect them.
+    insert into abandoned_shards as a
+    select drive, count(*)
+    from blob d, generate_series(0, length(d.placement) - 32, 32) as at,
+        lateral (select encode(substr(d.placement, at + 1, 16), 'hex')::uuid as drive) as slot
+    where lost <> '{}' and d.blob_id = any (p_blobs) and d.state = 2 and drive = any (lost)
+        and encode(substr(d.placement, at + 17, 16), 'hex')::uuid = any (p_shards)
+    group by drive order by drive
+    on conflict (drive_id) do update set shards = a.shards + excluded.shards;
     delete from stray_shard s
     where s.shard_id = any (p_shards)
         and exists (select from blob b where b.blob_id = s.blob_id and b.blob_id = any (p_blobs) and b.state = 2);

@@ -79,6 +79,16 @@ public final class LostDriveDetector {
                 || (recordedLosses.contains(drive) && isAbsent(drive));
     }
 
+    /**
+     * Returns whether deletions no longer wait for the drive: it is decommissioned, or it is lost and has left the
+     * cluster, so that an operator could not even decommission it.
+     */
+    public boolean isGone(DriveId drive) {
+        ClusterView view = views.get();
+        return decommissioned.isDecommissioned(drive)
+                || (isLost(drive) && view.nodeOf(drive).isEmpty() && !view.lostSince().containsKey(drive));
+    }
+
     /** A new drive has taken the place of this one, so there is no reason to wait for its return. */
     private boolean wasReplaced(DriveId drive) {
         return isAbsent(drive)

@@ -3,7 +3,7 @@ package dev.anvil.gc.reclaim;
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
-import dev.anvil.gc.blob.DeclaredLostDriveSource;
+import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import java.time.Duration;
@@ -25,11 +25,11 @@ final class BatchShardDeletion {
     private record ShardToDelete(BlobDeletionProgress blob, ShardId shard) {}
 
     private final DrivesClient drives;
-    private final DeclaredLostDriveSource decommissioned;
+    private final LostDriveDetector lostDrives;
 
-    BatchShardDeletion(DrivesClient drives, DeclaredLostDriveSource decommissioned) {
+    BatchShardDeletion(DrivesClient drives, LostDriveDetector lostDrives) {
         this.drives = drives;
-        this.decommissioned = decommissioned;
+        this.lostDrives = lostDrives;
     }
 
     void delete(Collection<BlobDeletionProgress> blobs) {
@@ -51,7 +51,7 @@ final class BatchShardDeletion {
             return;
         }
         try {
-            if (!decommissioned.isDecommissioned(drive)) {
+            if (!lostDrives.isGone(drive)) {
                 drives.delete(
                         drive,
                         shards.stream().map(ShardToDelete::shard).toList(),

@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
  *
  * <p>Only blobs are touched that are dead and whose delay for readers has passed. A dead blob is never revived, so this
  * remains true during the work. Shards on unreachable drives stay in the catalogue, and so does the task: it is
- * complete when every drive has confirmed the deletion or was declared lost by an operator. Two workers may do this
+ * complete when every drive has confirmed the deletion or has left the cluster for good. Two workers may do this
  * concurrently, since deleting a missing shard succeeds.
  */
 @Component

@@ -1,5 +1,13 @@
 package dev.anvil.gc.reclaim;
 
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.model.NodeId;
+import dev.anvil.gc.blob.LostDriveDetector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.blob.ShardDeletionReason;
@@ -40,9 +48,12 @@ class ReclaimHandlerTest {
     private final FakeCatalogue catalogue = new FakeCatalogue();
     private final FakeDrives drives = new FakeDrives();
     private final Set<DriveId> decommissioned = new HashSet<>();
+    private ClusterView view = ClusterView.EMPTY;
+    private final LostDriveDetector lostDrives =
+            new LostDriveDetector(() -> view, decommissioned::contains, Duration.ofMinutes(30), () -> now);
     private final ReclaimHandler handler = new ReclaimHandler(
             catalogue,
-            new BatchShardDeletion(drives, decommissioned::contains),
+            new BatchShardDeletion(drives, lostDrives),
             TaskRetryDelayPolicy.FOR_DRIVES,
             InstantSource.fixed(now));
     private final List<DriveId> six = new ArrayList<>();
@@ -123,6 +134,21 @@ class ReclaimHandlerTest {
         assertThat(outcomeOf(blob)).isInstanceOf(TaskOutcome.Done.class);
 
         assertThat(catalogue.lookUp(blob.blob())).isInstanceOf(BlobStatus.Unknown.class);
+    }
+
+    @Test
+    void waitsForALostDriveOnlyUntilItHasLeftTheCluster() {
+        BlobLayout blob = catalogue.dead(store());
+        drives.unreachable.add(six.getFirst());
+        listDrives(six.subList(1, 6));
+        assertThat(outcomeOf(blob)).as("only absent").isInstanceOf(TaskOutcome.Postponed.class);
+
+        lostDrives.adopt(Set.of(six.getFirst()));
+        listDrives(six);
+        assertThat(outcomeOf(blob)).as("still in its node").isInstanceOf(TaskOutcome.Postponed.class);
+
+        listDrives(six.subList(1, 6));
+        assertThat(outcomeOf(blob)).isInstanceOf(TaskOutcome.Done.class);
     }
 
     @Test
@@ -218,6 +244,15 @@ class ReclaimHandlerTest {
                 .isEqualTo(3);
         assertThat(((BlobStatus.Dead) catalogue.lookUp(lost.blob())).layout().shards())
                 .hasSize(6);
+    }
+
+    private void listDrives(List<DriveId> ids) {
+        List<DriveView> listed = ids.stream()
+                .map(id -> new DriveView(id, 1, 0, false, !drives.unreachable.contains(id)))
+                .toList();
+        NodeView node = new NodeView(
+                NodeId.create(), NodeRole.STORAGE, new HostPort("127.0.0.1", 1), "", NodeState.UP, now, listed, false);
+        view = ClusterView.of(1, false, List.of(node));
     }
 
     private TaskOutcome outcomeOf(BlobLayout blob) {

@@ -219,6 +219,20 @@ class CensusIT {
     }
 
     @Test
+    void shardsThatAReclaimLeavesOnALostDriveCountAsAbandoned() {
+        BlobLayout blob = put(1, SPREAD).getFirst();
+        CATALOGUE.deleteForGood(bucket, blob.blob().toString());
+        lose(0);
+        countAll();
+        List<ShardId> shards = blob.shards().values().stream().map(ShardPlacement::shard).toList();
+
+        assertThat(CATALOGUE.blobs.forgetShards(Map.of(blob.blob(), shards))).hasSize(1);
+
+        assertThat(CATALOGUE.blobs.settleAbandonedShards(drive(0), 0)).isOne();
+        assertThat(CATALOGUE.blobs.settleAbandonedShards(drive(1), 0)).isZero();
+    }
+
+    @Test
     void lostTasksAreRequestedAgainAndDoNotBlockOtherRepairs() {
         put(16, SPREAD);
         lose(0);
