@@ -61,6 +61,17 @@ declare
     hashes uuid[] := array(select object_hash(id, p_key) from unnest(p_buckets) as id);
     blobs uuid[] := array(select blob_id from kept_blob where object_hash = any (hashes) limit p_limit);
 begin
+    if blobs = '{}' then
+        return false;
+    end if;
+    -- Kept blobs are locked before backups, and both in their order, so that concurrent purges do not deadlock.
+    perform from kept_blob where blob_id = any (blobs) order by blob_id for update;
+    perform from backup where number > 0 order by number for no key update;
+    update backup b set (purged_blobs, purged_bytes) = (
+        select b.purged_blobs + count(*), b.purged_bytes + coalesce(sum(length), 0)
+        from kept_blob k join blob using (blob_id)
+        where blob_id = any (blobs) and b.number <= k.backup and k.known_as <= b.newest_blob)
+    where number > 0;
     perform give_up_blobs(blobs, 'PURGE');
     return cardinality(blobs) = p_limit;
 end $$;

@@ -1,5 +1,10 @@
 package dev.anvil.metadata.database;
 
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import java.util.Arrays;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -20,6 +25,11 @@ public enum Schema {
     /** A schema with this name marks a database into which a backup has been loaded only in part. */
     public static final String UNFINISHED_RESTORE = "anvil_restore";
 
+    /** The key of an advisory lock that a backup shares while it reads the tables, and that a migration needs. */
+    public static final String MIGRATION_LOCK = "hashtext('anvil_migration')";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Schema.class);
+
     private final String migrations;
 
     Schema(String migrations) {
@@ -32,8 +42,28 @@ public enum Schema {
      */
     public void migrate(DataSource dataSource) {
         Flyway flyway = flyway(dataSource).load();
-        if (!isLater(flyway.info())) {
+        MigrationInfoService info = flyway.info();
+        if (isLater(info)) {
+            return;
+        }
+        if (info.pending().length == 0) {
+            // This only validates, so an ordinary start does not wait for a backup.
             flyway.migrate();
+            return;
+        }
+        new TransactionTemplate(new DataSourceTransactionManager(dataSource)).executeWithoutResult(_ -> {
+            awaitBackups(new JdbcTemplate(dataSource));
+            flyway.migrate();
+        });
+    }
+
+    /** If a migration waited for the lock of a table instead, all requests for that table would wait behind it. */
+    private void awaitBackups(JdbcTemplate jdbc) {
+        jdbc.execute("set local idle_in_transaction_session_timeout = 0");
+        String attempt = "select pg_try_advisory_xact_lock(" + MIGRATION_LOCK + ")";
+        if (!Boolean.TRUE.equals(jdbc.queryForObject(attempt, Boolean.class))) {
+            LOG.warn("The migration of a database waits for a running backup or another migration: {}", this);
+            jdbc.execute("select pg_advisory_xact_lock(" + MIGRATION_LOCK + ")");
         }
     }
 

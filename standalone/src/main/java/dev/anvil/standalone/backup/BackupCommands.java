@@ -102,6 +102,24 @@ public final class BackupCommands {
                             option, "(not set)", "give a folder, or the URL of a bucket: https://HOST/BUCKET/PREFIX"));
         }
 
+        /** Backups are needed most when the catalogue is lost. */
+        Optional<BackupInfo.Recorded> readCatalogue(BackupEnvironment environment) throws InterruptedException {
+            try {
+                return environment.withDatabases(databases -> {
+                    try (BackupRows rows = BackupRows.open(databases)) {
+                        return Optional.of(new BackupInfo.Recorded(rows.catalogue(), rows.newestFirst()));
+                    }
+                });
+            } catch (IOException | SQLException | ClientFailure | InvalidSettingException e) {
+                output.remark("The states of backups are unknown, because the catalogue cannot be read: " + FailureMessage.of(e));
+                return Optional.empty();
+            }
+        }
+
+        void warn(String warning) {
+            output.line("WARNING  " + warning);
+        }
+
         static void requireFile(BackupPlace place, BackupName name) throws IOException {
             if (!place.list().containsKey(name)) {
                 throw new ClientFailure(place.address() + " has no backup " + name);
@@ -130,6 +148,7 @@ public final class BackupCommands {
                     return BackupCreator.create(environment, databases, rows, address, keep, output::line);
                 }
             });
+            BackupInfo.warning(created).ifPresent(this::warn);
             output.show(
                     Map.of("name", created.name().value(), "place", address, "tested", created.tested()),
                     () -> "The backup " + created.name() + " was created. " + testResult(created.tested())
@@ -176,20 +195,6 @@ public final class BackupCommands {
             return exitCode;
         }
 
-        /** The list is needed most when the catalogue is lost. */
-        private Optional<BackupInfo.Recorded> readCatalogue(BackupEnvironment environment) throws InterruptedException {
-            try {
-                return environment.withDatabases(databases -> {
-                    try (BackupRows rows = BackupRows.open(databases)) {
-                        return Optional.of(new BackupInfo.Recorded(rows.catalogue(), rows.newestFirst()));
-                    }
-                });
-            } catch (IOException | SQLException | ClientFailure | InvalidSettingException e) {
-                output.remark("The states are unknown, because the catalogue cannot be read: " + FailureMessage.of(e));
-                return Optional.empty();
-            }
-        }
-
         private static String table(List<BackupInfo> backups) {
             Table table = new Table("NAME", "PLACE", "SIZE", "STATE", "REMARKS");
             backups.forEach(backup -> table.row(
@@ -224,6 +229,7 @@ public final class BackupCommands {
             try (BackupPlace place = environment.place(requiredPlace(environment, "--from", from))) {
                 BackupFile file = new BackupFile(place, BackupName.parse(name), environment.encryption());
                 requireFile(place, file.name());
+                BackupInfo.warning(file.name(), readCatalogue(environment)).ifPresent(this::warn);
                 if (dryRun) {
                     boolean tested = file.test(environment.folder());
                     output.show(

@@ -114,6 +114,7 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
     /**
      * Returns the backups that have {@code keep} newer ones. Backups without a file supersede none, and those without
      * objects only their like. Ages do not matter, so neither a wrong clock nor a long outage costs a backup.
+     * The newest complete backup with objects always stays. Keeping more would let purges prevent every deletion.
      */
     static List<BackupName> superseded(List<BackupRows.Row> newestFirst, Set<BackupName> files, int keep) {
         List<BackupName> superseded = new ArrayList<>();
@@ -127,6 +128,10 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
                 newerWithObjects += row.hasObjects() ? 1 : 0;
             }
         }
+        newestFirst.stream()
+                .filter(row -> row.isComplete() && row.hasObjects() && files.contains(row.name()))
+                .findFirst()
+                .ifPresent(row -> superseded.remove(row.name()));
         return superseded;
     }
 }

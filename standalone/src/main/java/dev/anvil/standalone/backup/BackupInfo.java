@@ -48,6 +48,24 @@ record BackupInfo(String name, String place, Optional<Long> bytes, State state, 
         return backups;
     }
 
+    /** Returns what an operator must know before a restore; empty if the backup is complete. */
+    static Optional<String> warning(BackupName name, Optional<Recorded> recorded) {
+        Optional<BackupRows.Row> row = recorded.stream()
+                .flatMap(known -> known.rows().stream())
+                .filter(known -> known.finished() && known.name().equals(name))
+                .findAny();
+        return row.isPresent()
+                ? warning(row.get())
+                : Optional.of("It is not known whether the drives still have the content of this backup's objects.");
+    }
+
+    static Optional<String> warning(BackupRows.Row row) {
+        return row.isComplete()
+                ? Optional.empty()
+                : Optional.of("The backup is incomplete, so some of its objects may have lost their content: "
+                        + String.join("; ", row.remarks()) + ".");
+    }
+
     private static State stateOf(BackupRows.Row row, boolean hasFile) {
         if (!row.finished()) {
             return State.UNFINISHED;

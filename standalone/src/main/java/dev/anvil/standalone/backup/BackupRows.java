@@ -1,5 +1,7 @@
 package dev.anvil.standalone.backup;
 
+import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.catalogue.redundancy.BlobCount;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.standalone.database.PostgresSession;
@@ -37,14 +39,17 @@ final class BackupRows implements AutoCloseable {
         }
     }
 
-    /** @param lostDrives the drives of the backup that are missing, or of which shards were damaged or repaired */
+    /**
+     * @param purged how much of its content was purged at most; zero if that is not known
+     * @param lostDrives the drives of the backup that are missing, or of which shards were damaged or repaired
+     */
     record Row(
             BackupName name,
             String place,
             boolean finished,
             boolean tested,
             boolean hasObjects,
-            List<Loss> losses,
+            List<Loss> losses, BlobCount purged,
             int lostDrives,
             int spareShards) {
         boolean isComplete() {
@@ -53,7 +58,7 @@ final class BackupRows implements AutoCloseable {
 
         List<String> remarks() {
             List<String> remarks =
-                    new ArrayList<>(losses.stream().map(loss -> loss.text).toList());
+                    new ArrayList<>(losses.stream().map(this::describe).toList());
             if (lostDrives > 0) {
                 remarks.add("shards on " + HumanReadableText.count(lostDrives, "drive") + " were lost or replaced");
             }
@@ -61,6 +66,13 @@ final class BackupRows implements AutoCloseable {
                 remarks.add("there was no space to test it by a restore");
             }
             return remarks;
+        }
+
+        private String describe(Loss loss) {
+            return loss == Loss.PURGE && purged.blobs() > 0
+                    ? "purges have erased up to " + HumanReadableText.count(purged.blobs(), "object") + " with "
+                            + new HumanReadableBytes(purged.bytes())
+                    : loss.text;
         }
     }
 
@@ -96,10 +108,13 @@ final class BackupRows implements AutoCloseable {
         return session.isTrue("halted_at is not null from catalogue");
     }
 
+    /** The catalogue may not be migrated yet, so newer columns are read through JSON. */
     List<Row> newestFirst() throws SQLException {
         return session.rows(
                 """
                 select name, place, finished is not null as finished, tested, has_objects, losses, spare_shards,
+                    to_jsonb(backup) ->> 'purged_blobs' as purged_blobs,
+                    to_jsonb(backup) ->> 'purged_bytes' as purged_bytes,
                     (select count(*) from unnest(drives) as id where id = any (missing_drives || repaired_drives)) as lost
                 from backup order by number desc""",
                 (row, _) -> new Row(
@@ -111,7 +126,8 @@ final class BackupRows implements AutoCloseable {
                         Arrays.stream((String[]) row.getArray("losses").getArray())
                                 .map(Loss::valueOf)
                                 .toList(),
-                        row.getInt("lost"),
+                        new BlobCount(row.getLong("purged_blobs"), row.getLong("purged_bytes")),
+row.getInt("lost"),
                         row.getInt("spare_shards")));
     }
 

@@ -23,6 +23,7 @@ public final class DatabaseDump {
 
     /** Starts the transaction whose snapshot {@link #write} reads. */
     public static void takeSnapshot(PostgresSession source) throws SQLException {
+        source.execute("select pg_advisory_lock_shared(" + Schema.MIGRATION_LOCK + ")");
         String tables = CopiedTable.namesOf(CopiedTable.allOf(source));
         source.execute("begin isolation level repeatable read read only");
         // A table that a migration rewrites later would look empty in the snapshot.
@@ -54,6 +55,7 @@ public final class DatabaseDump {
             out.writeUTF(statement);
         }
         source.execute("commit");
+        source.execute("select pg_advisory_unlock_shared(" + Schema.MIGRATION_LOCK + ")");
     }
 
     /** Loads a dump into an empty database, and migrates it to this release. The input must be authenticated. */

@@ -1,5 +1,11 @@
 package dev.anvil.standalone.backup;
 
+import dev.anvil.cli.instance.EnvFile;
+import picocli.CommandLine;
+import java.time.Duration;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -133,6 +139,50 @@ class BackupIT {
             rows.forget(name);
 
             assertThat(row.lostDrives()).isGreaterThan(row.spareShards());
+        }
+    }
+
+    @Test
+    void restoreWarnsOfAnIncompleteBackupBeforeItIsConfirmed(@TempDir Path data) throws Exception {
+        new EnvFile(VARIABLES).write(new DataFolder(data).secrets());
+        new EnvFile(source.variables()).write(new DataFolder(data).databases());
+        BackupName name = BackupName.create(Instant.EPOCH, new UUID(3, 3));
+        Files.createFile(data.resolve(name.file()));
+        assertThat(unconfirmedRestore(name, data)).contains("WARNING  It is not known");
+        try (BackupRows rows = BackupRows.open(source)) {
+            rows.begin(name, data.toString());
+            rows.finish(name, true);
+            assertThat(unconfirmedRestore(name, data)).isEmpty();
+
+            execute(source.regional(), "update backup set losses = '{PURGE}', purged_blobs = 3, purged_bytes = 2048");
+            assertThat(unconfirmedRestore(name, data)).contains("is incomplete", "up to 3 objects with 2.0 KiB");
+            rows.forget(name);
+        }
+    }
+
+    private static String unconfirmedRestore(BackupName name, Path data) {
+        StringWriter out = new StringWriter();
+        BackupCommands.Restore command = new BackupCommands.Restore();
+        new CommandLine(command).setOut(new PrintWriter(out)).parseArgs(name.value(), "--from", data.toString());
+        assertThatThrownBy(() -> command.run(BackupEnvironment.read(new DataFolder(data), Map.of())))
+                .hasMessageContaining("--yes");
+        return out.toString();
+    }
+
+    @Test
+    void migrationWaitsForABackupWithoutBlockingRequests() throws Exception {
+        String url = newDatabase("migrating");
+        assertThat(Schema.REGIONAL.createTables(PostgresSession.dataSource(url), "20")).isTrue();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                PostgresSession backup = PostgresSession.open(url)) {
+            DatabaseDump.takeSnapshot(backup);
+            Future<?> migration = threads.submit(() -> Schema.REGIONAL.migrate(PostgresSession.dataSource(url)));
+            await().atMost(Duration.ofMinutes(2)).until(() -> backup.isTrue("exists (select from pg_locks where not granted)"));
+
+            execute(url, "begin; lock table blob in row exclusive mode nowait; commit");
+
+            DatabaseDump.write(backup, new DataOutputStream(OutputStream.nullOutputStream()));
+            migration.get();
         }
     }
 
