@@ -243,14 +243,15 @@ begin
     end if;
 end $$;
 
--- Notes damage for every live blob that has one of these shards on the drive, and returns their number. The census
--- does not count such a shard until it is replaced, or a repair has found it intact.
+-- Notes damage for every live blob that has one of these shards on the drive, and returns the number of shards whose
+-- damage is new. The census does not count such a shard until it is replaced, or a repair has found it intact.
 create or replace function note_broken_shards(p_drive uuid, p_shards uuid[], p_quiet interval) returns integer
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
     broken uuid;
     shard uuid;
     noted uuid[] := '{}';
+    newly_damaged integer := 0;
 begin
     for broken, shard in
         select y.blob_id, s.id
@@ -269,11 +270,12 @@ begin
     loop
         update blob set damaged_shards = damaged_shards || shard, repair_noted = null
         where blob_id = broken and state = 1 and array_position(damaged_shards, shard) is null;
+        newly_damaged := newly_damaged + found::integer;
         perform note_damage(broken, p_quiet);
         noted := noted || broken;
     end loop;
     perform note_damage_in_backups(p_drive, noted);
-    return cardinality(noted);
+    return newly_damaged;
 end $$;
 
 -- The garbage among these shards of a drive (rule S): shards that are older than p_sweep_age by the catalogue's clock

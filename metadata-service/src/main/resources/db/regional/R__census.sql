@@ -53,8 +53,9 @@ begin
             order by blob_id offset p_rows - 1 limit 1;
             exit when not found;
             delete from census_range where after_id = grown.after_id;
-            insert into census_range (after_id, last_id, row_count, audited)
-            values (grown.after_id, bound, p_rows, grown.audited), (bound, grown.last_id, null, grown.audited);
+            insert into census_range (after_id, last_id, row_count, audited, verified_round)
+            values (grown.after_id, bound, p_rows, grown.audited, grown.verified_round),
+                (bound, grown.last_id, null, grown.audited, grown.verified_round);
             grown.after_id := bound;
             splits := splits + 1;
         end loop;
@@ -123,7 +124,8 @@ begin
     where after_id = taken.last_id and settled and row_count + taken.row_count <= p_rows for update skip locked;
     if found then
         delete from census_range where after_id = absorbed.after_id;
-        update census_range set last_id = absorbed.last_id, audited = least(audited, absorbed.audited), topology = null
+        update census_range set last_id = absorbed.last_id, audited = least(audited, absorbed.audited), topology = null,
+            verified_round = least(verified_round, absorbed.verified_round), taken_round = 0
         where after_id = p_after returning * into taken;
     end if;
     with changes as (

@@ -1,5 +1,6 @@
 package dev.anvil.gc.audit;
 
+import dev.anvil.catalogue.redundancy.AuditRange;
 import dev.anvil.catalogue.redundancy.BlobIdRange;
 import dev.anvil.catalogue.redundancy.CensusStep;
 import dev.anvil.catalogue.redundancy.DriveTopology;
@@ -16,6 +17,12 @@ public interface CensusClient {
     /** Records the lost drives without counting, and returns those of all workers. */
     Set<DriveId> shareLosses(DriveTopology drives);
 
-    /** Returns a range that no worker has taken within this interval. */
-    Optional<BlobIdRange> takeAuditRange(Duration interval);
+    /** Returns a range whose audit was requested, or that no worker has taken within this interval. */
+    Optional<AuditRange> takeAuditRange(Duration interval);
+
+    /** Records that the range was compared with all readable drives. */
+    void finishAuditRange(AuditRange range);
+
+    /** Makes all ranges due. A drive that was found to lack shards does not count until they are finished. */
+    void requestAudit(Optional<DriveId> incomplete);
 }

@@ -1,5 +1,9 @@
 package dev.anvil.gc.audit;
 
+import dev.anvil.model.BlobId;
+import java.util.HashSet;
+import java.util.Map;
+import dev.anvil.catalogue.redundancy.AuditRange;
 import dev.anvil.blob.ShardException;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.redundancy.BlobIdRange;
@@ -23,10 +27,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds shards that the catalogue refers to, but that their drives lack. Workers share the ranges of the census. A run
  * checks one page, which costs one look-up and one call per drive.
+ *
+ * <p>A drive may return with outdated content, so each start or return of a drive makes all ranges due.
  */
 final class PlacementAudit implements BackgroundTask.Work {
     private static final Logger LOG = LoggerFactory.getLogger(PlacementAudit.class);
-    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+    private static final Duration START_PAUSE = Duration.ofSeconds(1);
+    private static final Duration IDLE_PAUSE = Duration.ofSeconds(5);
+
+    /** Without regular audits, those after a restore still run, because the redundancy is unknown until then. */
+    private static final Duration NEVER = Duration.ofSeconds(Integer.MAX_VALUE);
 
     /** The pause after a page is this many times as long as the work on it, so a busy cluster is asked less. */
     private static final int PAUSE_FACTOR = 4;
@@ -38,7 +48,12 @@ final class PlacementAudit implements BackgroundTask.Work {
     private final Supplier<ClusterView> views;
     private final NodeId self;
     private final PlacementAuditSettings settings;
-    private Optional<BlobIdRange> remaining = Optional.empty();
+    private final Set<DriveId> incompleteDrives = new HashSet<>();
+    private Set<DriveId> knownDrives = Set.of();
+    private Optional<Progress> remaining = Optional.empty();
+
+    /** @param answered whether all drives have answered for the blobs up to {@code after} */
+    private record Progress(AuditRange range, BlobId after, boolean answered) {}
 
     PlacementAudit(
             CensusClient census,
@@ -62,12 +77,20 @@ final class PlacementAudit implements BackgroundTask.Work {
         Duration every = settings.every();
         ClusterView view = views.get();
         Set<DriveId> readable = DriveTopology.of(view).byId().keySet();
-        boolean mayBegin = !every.isZero() && !view.settling() && !readable.isEmpty();
-        if (remaining.isEmpty() && mayBegin && CensusDriver.isCounting(self, view)) {
-            remaining = census.takeAuditRange(every);
+        if (view.settling() || readable.isEmpty()) {
+            knownDrives = Set.of();
+            return START_PAUSE;
         }
+        if (CensusDriver.isCounting(self, view)) {
+            if (!every.isZero() && !knownDrives.containsAll(readable)) {
+                census.requestAudit(Optional.empty());
+            }
+            remaining = remaining.or(() -> census.takeAuditRange(every.isZero() ? NEVER : every)
+                    .map(range -> new Progress(range, range.ids().after(), true)));
+        }
+        knownDrives = readable;
         if (remaining.isEmpty()) {
-            return every.compareTo(MAX_PAUSE) < 0 ? every : MAX_PAUSE;
+            return every.isPositive() && every.compareTo(IDLE_PAUSE) < 0 ? every : IDLE_PAUSE;
         }
         long start = System.nanoTime();
         remaining = checkPage(remaining.get(), readable);
@@ -75,27 +98,41 @@ final class PlacementAudit implements BackgroundTask.Work {
     }
 
     /** Returns the rest of the range. */
-    private Optional<BlobIdRange> checkPage(BlobIdRange range, Set<DriveId> readable) {
-        List<BlobStatus.Live> page = catalogue.liveBlobs(range.after(), range.last(), settings.page());
-        page.stream()
+    private Optional<Progress> checkPage(Progress progress, Set<DriveId> readable) {
+        AuditRange range = progress.range();
+        List<BlobStatus.Live> page = catalogue.liveBlobs(progress.after(), range.ids().last(), settings.page());
+        Map<DriveId, List<ShardId>> byDrive = page.stream()
                 .flatMap(blob -> blob.layout().shards().values().stream())
                 .filter(shard -> readable.contains(shard.drive()))
                 .collect(Collectors.groupingBy(
-                        ShardPlacement::drive, Collectors.mapping(ShardPlacement::shard, Collectors.toList())))
-                .forEach(this::check);
-        return page.size() < settings.page()
-                ? Optional.empty()
-                : Optional.of(new BlobIdRange(page.getLast().layout().blob(), range.last()));
+                        ShardPlacement::drive, Collectors.mapping(ShardPlacement::shard, Collectors.toList())));
+        boolean answered = progress.answered();
+        for (Map.Entry<DriveId, List<ShardId>> shards : byDrive.entrySet()) {
+            answered &= check(shards.getKey(), shards.getValue());
+        }
+        // The set outlasts a failure, because the catalogue calls a finding new only once.
+        incompleteDrives.forEach(drive -> census.requestAudit(Optional.of(drive)));
+        incompleteDrives.clear();
+        if (page.size() >= settings.page()) {
+            return Optional.of(new Progress(range, page.getLast().layout().blob(), answered));
+        }
+        if (answered) {
+            census.finishAuditRange(range);
+        }
+        return Optional.empty();
     }
 
-    private void check(DriveId drive, List<ShardId> shards) {
+    /** Returns whether the drive has answered. */
+    private boolean check(DriveId drive, List<ShardId> shards) {
         try {
             Set<ShardId> missing = drives.missing(drive, shards);
-            if (!missing.isEmpty()) {
-                placements.noteBroken(drive, List.copyOf(missing), "audit");
+            if (!missing.isEmpty() && placements.noteBroken(drive, List.copyOf(missing), "audit") > 0) {
+                incompleteDrives.add(drive);
             }
+            return true;
         } catch (ShardException e) {
             LOG.info("Cannot read the shards of drive {}: {}", drive, e.getMessage());
+            return false;
         }
     }
 }

@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Settings of the audit.
  *
- * @param every the interval between two comparisons of the whole catalogue with the drives; 0 disables them
+ * @param every the interval between two comparisons of the catalogue with the drives; 0 means only after a restore
  * @param page the number of blobs that are compared in one step
  * @param askEvery the interval at which drives are asked for corrupt shards; 0 disables it
  * @param absence how long a drive may be absent before its shards are reconstructed elsewhere

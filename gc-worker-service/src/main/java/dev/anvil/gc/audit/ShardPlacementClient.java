@@ -12,7 +12,7 @@ public interface ShardPlacementClient {
     /** Returns the live blobs after this one, ordered by id. */
     Page page(Optional<BlobId> after, int limit);
 
-    /** Reports corrupt or missing shards, which creates repair tasks. */
+    /** Reports corrupt or missing shards, which creates repair tasks. Returns how many of them were not known. */
     int noteBroken(DriveId drive, List<ShardId> shards, String reason);
 
     /**

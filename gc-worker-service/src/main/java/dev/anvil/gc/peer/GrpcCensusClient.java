@@ -1,5 +1,8 @@
 package dev.anvil.gc.peer;
 
+import dev.anvil.catalogue.redundancy.AuditRange;
+import dev.anvil.metadata.v1.RequestAuditRequest;
+import dev.anvil.metadata.v1.FinishAuditRangeRequest;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.CensusProtoConverter;
 import dev.anvil.catalogue.peer.IdBytesConverter;
@@ -52,13 +55,30 @@ final class GrpcCensusClient implements CensusClient {
     }
 
     @Override
-    public Optional<BlobIdRange> takeAuditRange(Duration interval) {
+    public Optional<AuditRange> takeAuditRange(Duration interval) {
         TakeAuditRangeRequest request = TakeAuditRangeRequest.newBuilder()
                 .setIntervalSeconds(Math.clamp(interval.toSeconds(), 1, Integer.MAX_VALUE))
                 .build();
         return CatalogueCallExecutor.callIfImplemented(() -> stub.takeAuditRange(request))
                 .filter(range -> !range.getAfter().isEmpty())
-                .map(range -> new BlobIdRange(
-                        IdBytesConverter.blob(range.getAfter()), IdBytesConverter.blob(range.getLast())));
+                .map(range -> new AuditRange(new BlobIdRange(
+                        IdBytesConverter.blob(range.getAfter()), IdBytesConverter.blob(range.getLast())), range.getRound()));
+    }
+
+    @Override
+    public void finishAuditRange(AuditRange range) {
+        FinishAuditRangeRequest request = FinishAuditRangeRequest.newBuilder()
+                .setAfter(IdBytesConverter.of(range.ids().after()))
+                .setLast(IdBytesConverter.of(range.ids().last()))
+                .setRound(range.round())
+                .build();
+        var _ = CatalogueCallExecutor.callIfImplemented(() -> stub.finishAuditRange(request));
+    }
+
+    @Override
+    public void requestAudit(Optional<DriveId> incomplete) {
+        RequestAuditRequest.Builder request = RequestAuditRequest.newBuilder();
+        incomplete.map(DriveId::toString).ifPresent(request::setIncompleteDriveId);
+        var _ = CatalogueCallExecutor.callIfImplemented(() -> stub.requestAudit(request.build()));
     }
 }

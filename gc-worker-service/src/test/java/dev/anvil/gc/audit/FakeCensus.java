@@ -1,5 +1,6 @@
 package dev.anvil.gc.audit;
 
+import dev.anvil.catalogue.redundancy.AuditRange;
 import dev.anvil.catalogue.redundancy.BlobIdRange;
 import dev.anvil.catalogue.redundancy.CensusStep;
 import dev.anvil.catalogue.redundancy.DriveTopology;
@@ -19,6 +20,8 @@ final class FakeCensus implements CensusClient {
     final Set<DriveId> lost = new HashSet<>();
     final Set<DriveId> needed = new HashSet<>();
     final Deque<BlobIdRange> dueRanges = new ArrayDeque<>();
+    final List<AuditRange> finishedRanges = new ArrayList<>();
+    final List<Optional<DriveId>> requestedAudits = new ArrayList<>();
     boolean idle = true;
     boolean complete;
 
@@ -35,7 +38,17 @@ final class FakeCensus implements CensusClient {
     }
 
     @Override
-    public Optional<BlobIdRange> takeAuditRange(Duration interval) {
-        return Optional.ofNullable(dueRanges.poll());
+    public Optional<AuditRange> takeAuditRange(Duration interval) {
+        return Optional.ofNullable(dueRanges.poll()).map(ids -> new AuditRange(ids, 1));
+    }
+
+    @Override
+    public void finishAuditRange(AuditRange range) {
+        finishedRanges.add(range);
+    }
+
+    @Override
+    public void requestAudit(Optional<DriveId> incomplete) {
+        requestedAudits.add(incomplete);
     }
 }

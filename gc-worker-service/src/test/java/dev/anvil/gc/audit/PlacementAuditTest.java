@@ -1,5 +1,7 @@
 package dev.anvil.gc.audit;
 
+import dev.anvil.blob.ShardFailure;
+import dev.anvil.blob.ShardException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,12 +32,17 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class PlacementAuditTest {
+    private static final BlobIdRange ALL = new BlobIdRange(
+            new BlobId(new UUID(0x7000, Long.MIN_VALUE)), BlobId.create(Instant.EPOCH.plusSeconds(1)));
+
     private final DriveId drive = DriveId.create();
     private final FakeCatalogue catalogue = new FakeCatalogue();
     private final FakeCensus census = new FakeCensus();
     private final List<ShardId> reported = new ArrayList<>();
     private final Set<ShardId> missing = new HashSet<>();
     private boolean reportsFail;
+    private boolean driveAnswers = true;
+    private boolean driveIsReadable = true;
 
     @Test
     void reportsTheShardsThatReadableDrivesLackDespiteAFailure() {
@@ -44,8 +51,7 @@ class PlacementAuditTest {
             store(drive);
             store(DriveId.create());
         }
-        census.dueRanges.add(new BlobIdRange(
-                new BlobId(new UUID(0x7000, Long.MIN_VALUE)), BlobId.create(Instant.EPOCH.plusSeconds(1))));
+        census.dueRanges.add(ALL);
         PlacementAudit audit = audit(Duration.ofHours(1));
         reportsFail = true;
         assertThatThrownBy(() -> runElevenPages(audit)).hasMessage("the catalogue is away");
@@ -54,12 +60,36 @@ class PlacementAuditTest {
         runElevenPages(audit);
 
         assertThat(reported).containsExactlyInAnyOrderElementsOf(missing);
-        assertThat(audit.run()).as("no further range is due").isEqualTo(Duration.ofMinutes(1));
+        assertThat(audit.run()).as("no further range is due").isEqualTo(Duration.ofSeconds(5));
+        assertThat(census.requestedAudits).contains(Optional.of(drive));
+        assertThat(census.finishedRanges).hasSize(1);
     }
 
     @Test
-    void intervalOfZeroEndsTheAudit() {
-        assertThat(audit(Duration.ZERO).run()).isZero();
+    void eachReturnOfADriveRequestsOneAudit() {
+        PlacementAudit audit = audit(Duration.ofHours(1));
+        for (boolean readable : List.of(true, true, false, true, true)) {
+            driveIsReadable = readable;
+            audit.run();
+        }
+        assertThat(census.requestedAudits).containsExactly(Optional.empty(), Optional.empty());
+    }
+
+    @Test
+    void rangeIsNotFinishedIfADriveDidNotAnswer() {
+        store(drive);
+        census.dueRanges.add(ALL);
+        driveAnswers = false;
+        runElevenPages(audit(Duration.ofHours(1)));
+        assertThat(census.finishedRanges).isEmpty();
+    }
+
+    @Test
+    void intervalOfZeroLeavesOnlyTheAuditsThatTheCatalogueRequires() {
+        census.dueRanges.add(ALL);
+        runElevenPages(audit(Duration.ZERO));
+        assertThat(census.requestedAudits).isEmpty();
+        assertThat(census.finishedRanges).hasSize(1);
     }
 
     private static void runElevenPages(PlacementAudit audit) {
@@ -74,23 +104,26 @@ class PlacementAuditTest {
         return shard;
     }
 
-    private PlacementAudit audit(Duration every) {
-        NodeView node = new NodeView(
+    private NodeView node() {
+        return new NodeView(
                 NodeId.create(),
                 NodeRole.STORAGE,
                 new HostPort("127.0.0.1", 1),
                 "",
                 NodeState.UP,
                 Instant.EPOCH,
-                List.of(new DriveView(drive, 1, 0, true, true)),
-                false);
+                List.of(new DriveView(drive, 1, 0, true, driveIsReadable)),
+ false);
+    }
+
+    private PlacementAudit audit(Duration every) {
         Peers peers = new Peers();
         return new PlacementAudit(
                 census,
                 catalogue,
                 peers,
                 peers,
-                () -> ClusterView.of(1, false, List.of(node)),
+                () -> ClusterView.of(1, false, List.of(node())),
                 NodeId.create(),
                 new PlacementAuditSettings(every, 3, Duration.ZERO, Duration.ZERO));
     }
@@ -99,6 +132,9 @@ class PlacementAuditTest {
         @Override
         public Set<ShardId> missing(DriveId asked, List<ShardId> shards) {
             assertThat(asked).isEqualTo(drive);
+            if (!driveAnswers) {
+                throw new ShardException(ShardFailure.UNREACHABLE, "no answer");
+            }
             return shards.stream().filter(missing::contains).collect(Collectors.toSet());
         }
 

@@ -21,6 +21,11 @@ class CensusConfiguration {
     }
 
     @Bean
+    AuditRounds auditRounds(RegionalDatabase database) {
+        return new AuditRounds(database);
+    }
+
+    @Bean
     CensusReader censusReader(RegionalDatabase database) {
         return new CensusReader(database, MAX_ROWS_PER_ANSWER);
     }

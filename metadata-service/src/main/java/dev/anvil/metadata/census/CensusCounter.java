@@ -160,22 +160,6 @@ public final class CensusCounter {
                 .single());
     }
 
-    /** Returns the range that has waited longest for its comparison with the drives, if it has for this interval. */
-    public Optional<BlobIdRange> takeAuditRange(Duration interval) {
-        return database.statement(jdbc -> jdbc.sql("""
-                        update census_range set audited = now()
-                        where after_id = (
-                            select after_id from census_range
-                            where audited not between now() - ?::interval and clock_timestamp()
-                                -- A restored catalogue may refer to shards that were deleted since.
-                                or audited < (select halted_at from catalogue where halted_at < now())
-                            order by audited limit 1 for update skip locked)
-                        returning after_id, last_id""")
-                .param(SqlValues.interval(interval))
-                .query((row, _) -> ids(row))
-                .optional());
-    }
-
     static BlobIdRange ids(ResultSet row) throws SQLException {
         return new BlobIdRange(
                 new BlobId(row.getObject("after_id", UUID.class)), new BlobId(row.getObject("last_id", UUID.class)));

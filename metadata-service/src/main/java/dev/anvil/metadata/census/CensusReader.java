@@ -80,7 +80,9 @@ public final class CensusReader {
                 .toList();
         histogram.forEach(group -> bounds.add(group.survives()));
         Tolerance survives = bounds.stream().reduce(Tolerance::min).orElse(Tolerance.NONE);
-        return withProgress(jdbc, survives, histogram, countedShare(jdbc, topologies, hasReadAll));
+        AuditRounds.Unverified unverified = AuditRounds.unverified(jdbc);
+        double share = Math.min(unverified.verifiedShare(), countedShare(jdbc, topologies, hasReadAll));
+        return withProgress(jdbc, unverified.subtractFrom(survives), histogram, share);
     }
 
     private static List<StoredGroup> storedGroups(JdbcClient jdbc) {

@@ -1,5 +1,13 @@
 package dev.anvil.metadata.rpc;
 
+import dev.anvil.metadata.census.AuditRounds;
+import dev.anvil.catalogue.redundancy.BlobIdRange;
+import dev.anvil.model.DriveId;
+import dev.anvil.catalogue.redundancy.AuditRange;
+import dev.anvil.metadata.v1.RequestAuditResponse;
+import dev.anvil.metadata.v1.RequestAuditRequest;
+import dev.anvil.metadata.v1.FinishAuditRangeResponse;
+import dev.anvil.metadata.v1.FinishAuditRangeRequest;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.catalogue.peer.CensusProtoConverter;
@@ -24,11 +32,13 @@ import java.util.Optional;
 final class CensusCatalogueService extends UnaryGrpcService {
     private final CensusCounter counter;
     private final CensusReader reader;
+    private final AuditRounds audit;
 
-    CensusCatalogueService(CensusCounter counter, CensusReader reader) {
+    CensusCatalogueService(CensusCounter counter, CensusReader reader, AuditRounds audit) {
         super(CensusCatalogueGrpc.getServiceDescriptor());
         this.counter = counter;
         this.reader = reader;
+        this.audit = audit;
     }
 
     GetCensusResponse getCensus(GetCensusRequest request) {
@@ -47,9 +57,25 @@ final class CensusCatalogueService extends UnaryGrpcService {
 
     TakeAuditRangeResponse takeAuditRange(TakeAuditRangeRequest request) {
         TakeAuditRangeResponse.Builder response = TakeAuditRangeResponse.newBuilder();
-        counter.takeAuditRange(Duration.ofSeconds(Integer.toUnsignedLong(request.getIntervalSeconds())))
-                .ifPresent(range -> response.setAfter(IdBytesConverter.of(range.after()))
-                        .setLast(IdBytesConverter.of(range.last())));
+        audit.take(Duration.ofSeconds(Integer.toUnsignedLong(request.getIntervalSeconds())))
+                .ifPresent(range -> response.setAfter(IdBytesConverter.of(range.ids().after()))
+                        .setLast(IdBytesConverter.of(range.ids().last())).setRound(range.round()));
         return response.build();
+    }
+
+    FinishAuditRangeResponse finishAuditRange(FinishAuditRangeRequest request) {
+        BlobIdRange ids = new BlobIdRange(
+                read(request.getAfter(), IdBytesConverter::blob), read(request.getLast(), IdBytesConverter::blob));
+        audit.finish(new AuditRange(ids, request.getRound()));
+        return FinishAuditRangeResponse.getDefaultInstance();
+    }
+
+    RequestAuditResponse requestAudit(RequestAuditRequest request) {
+        if (request.hasIncompleteDriveId()) {
+            audit.beginFor(read(request.getIncompleteDriveId(), DriveId::parse));
+        } else {
+            audit.begin();
+        }
+        return RequestAuditResponse.getDefaultInstance();
     }
 }

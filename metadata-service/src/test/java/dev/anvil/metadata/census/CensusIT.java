@@ -1,5 +1,6 @@
 package dev.anvil.metadata.census;
 
+import dev.anvil.catalogue.redundancy.AuditRange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -59,6 +60,7 @@ class CensusIT {
     private final Set<DriveId> lost = new HashSet<>();
     private final CensusCounter counter = new CensusCounter(CATALOGUE.database, RANGE, Duration.ofHours(1));
     private final CensusCounter slowCounter = new CensusCounter(CATALOGUE.database, RANGE, Duration.ZERO);
+    private final AuditRounds audit = new AuditRounds(CATALOGUE.database);
     private final Instant start = Instant.now().minus(Duration.ofHours(2));
     private int created;
 
@@ -66,7 +68,7 @@ class CensusIT {
     void reset() {
         sql("""
                 delete from blob; delete from outbox; delete from changed_blob; delete from abandoned_shards;
-                delete from census; insert into census default values;
+                delete from census; insert into census default values; delete from unverified_drive;
                 with former as (delete from census_range returning *)
                 insert into census_range (after_id, last_id)
                 select min(after_id::text)::uuid, max(last_id::text)::uuid from former""");
@@ -290,7 +292,7 @@ class CensusIT {
         put(30, SPREAD);
         countAll();
         sql("update census_range set audited = now() - interval '2 hours'");
-        assertThat(Stream.generate(() -> counter.takeAuditRange(Duration.ofHours(1)))
+        assertThat(Stream.generate(() -> audit.take(Duration.ofHours(1)).map(AuditRange::ids))
                         .limit(10)
                         .flatMap(Optional::stream)
                         .flatMap(range -> CATALOGUE.blobs.liveBlobs(range.after(), range.last(), 100).stream()))
@@ -299,15 +301,50 @@ class CensusIT {
     }
 
     @Test
-    void aRestoredCatalogueIsAuditedAtOnce() {
-        sql("update census_range set audited = now() - interval '1 minute'");
-        assertThat(counter.takeAuditRange(Duration.ofHours(1))).isEmpty();
-        sql("update catalogue set halted_at = now() - interval '1 second'");
-        try {
-            assertThat(counter.takeAuditRange(Duration.ofHours(1))).isPresent();
-        } finally {
-            sql("update catalogue set halted_at = null");
+    void aRestoredCataloguePromisesNothingUntilItsAuditHasEnded() {
+        put(30, SPREAD);
+        audit.begin();
+        AuditRange takenBefore = takeAudits().getFirst();
+        sql("update catalogue set halted_at = now(); update catalogue set halted_at = null");
+        audit.finish(takenBefore);
+        countAll();
+        List<AuditRange> ranges = takeAudits();
+        ranges.stream().skip(1).forEach(audit::finish);
+        assertThat(read().survives()).isEqualTo(Tolerance.NONE);
+        assertThat(read().countedShare()).isStrictlyBetween(0.0, 1.0);
+
+        sql("update census_range set audited = now() - interval '2 minutes'");
+        assertThat(takeAudits()).as("the range of a worker that has failed").containsExactly(ranges.getFirst());
+        audit.finish(ranges.getFirst());
+
+        assertThat(read().survives().disks()).isEqualTo(2);
+        assertThat(read().isCounting()).isFalse();
+    }
+
+    @Test
+    void aDriveThatLacksShardsCountsAgainAfterOneRoundFromTheNewestBlobs() {
+        put(30, SPREAD);
+        countAll();
+        audit.begin();
+        assertThat(read().survives().disks()).as("after a mere restart").isEqualTo(2);
+
+        audit.beginFor(drive(0));
+        List<AuditRange> ranges = takeAudits();
+        assertThat(ranges.reversed()).extracting(range -> range.ids().after().toString()).isSorted();
+        for (AuditRange range : ranges) {
+            assertThat(read().survives()).isEqualTo(new Tolerance(1, 0, 0));
+            audit.beginFor(drive(0));
+            audit.finish(range);
         }
+
+        put(30, SPREAD);
+        countAll();
+        assertThat(read().survives().disks()).isEqualTo(2);
+        assertThat(takeAudits()).isEmpty();
+    }
+
+    private List<AuditRange> takeAudits() {
+        return Stream.generate(() -> audit.take(Duration.ofHours(1))).limit(10).flatMap(Optional::stream).toList();
     }
 
     /** The truth comes from trying every set of failures. */
