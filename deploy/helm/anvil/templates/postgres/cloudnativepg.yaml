@@ -21,7 +21,7 @@ spec:
     synchronous: { method: any, number: 1 }
     {{- end }}
   bootstrap:
-    initdb: { database: anvil_{{ $database }}, owner: anvil, encoding: UTF8 }
+    initdb: { database: anvil_{{ $database }}, owner: anvil, encoding: UTF8, postInitApplicationSQL: ["grant pg_monitor to anvil"] }
   storage:
     size: {{ $v.storage.size }}
     {{- with $v.storage.className }}

@@ -1258,7 +1258,7 @@ spec:
     # With synchronous replication no acknowledged write is lost with the primary.
     synchronous: { method: any, number: 1 }
   bootstrap:
-    initdb: { database: anvil_regional, owner: anvil, encoding: UTF8 }
+    initdb: { database: anvil_regional, owner: anvil, encoding: UTF8, postInitApplicationSQL: ["grant pg_monitor to anvil"] }
   storage:
     size: 50Gi
   resources:

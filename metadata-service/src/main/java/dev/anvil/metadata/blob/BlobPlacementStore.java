@@ -228,7 +228,7 @@ public final class BlobPlacementStore {
         database.call("select note_damage(?, ?::interval)", blob.value(), SqlValues.interval(DAMAGE_REPORT_INTERVAL));
     }
 
-    /** Records that shards of a drive are corrupt. Returns the number of blobs affected. */
+    /** Records that shards of a drive are corrupt. Returns how many of them were not known. */
     public int noteBrokenShards(DriveId drive, List<ShardId> shards) {
         requireAtMost(MAX_SHARDS, shards.size(), "shards");
         return database.value(

@@ -1,5 +1,10 @@
 package dev.anvil.metadata.database;
 
+import org.flywaydb.core.api.FlywayException;
+import java.sql.SQLException;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.sql.Connection;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -51,20 +56,27 @@ public enum Schema {
             flyway.migrate();
             return;
         }
-        new TransactionTemplate(new DataSourceTransactionManager(dataSource)).executeWithoutResult(_ -> {
-            awaitBackups(new JdbcTemplate(dataSource));
+        try (Connection connection = dataSource.getConnection();
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            awaitBackups(statement);
             flyway.migrate();
-        });
+            connection.commit();
+        } catch (SQLException e) {
+            throw new FlywayException("cannot lock the database for its migration", e);
+        }
     }
 
     /** If a migration waited for the lock of a table instead, all requests for that table would wait behind it. */
-    private void awaitBackups(JdbcTemplate jdbc) {
-        jdbc.execute("set local idle_in_transaction_session_timeout = 0");
-        String attempt = "select pg_try_advisory_xact_lock(" + MIGRATION_LOCK + ")";
-        if (!Boolean.TRUE.equals(jdbc.queryForObject(attempt, Boolean.class))) {
-            LOG.warn("The migration of a database waits for a running backup or another migration: {}", this);
-            jdbc.execute("select pg_advisory_xact_lock(" + MIGRATION_LOCK + ")");
+    private void awaitBackups(Statement statement) throws SQLException {
+        statement.execute("set local idle_in_transaction_session_timeout = 0");
+        try (ResultSet locked = statement.executeQuery("select where pg_try_advisory_xact_lock(" + MIGRATION_LOCK + ")")) {
+            if (locked.next()) {
+                return;
+            }
         }
+        LOG.info("The migration of a database waits for a running backup or another migration: {}", this);
+        statement.execute("select pg_advisory_xact_lock(" + MIGRATION_LOCK + ")");
     }
 
     /**

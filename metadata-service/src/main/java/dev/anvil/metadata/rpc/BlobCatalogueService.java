@@ -178,7 +178,7 @@ final class BlobCatalogueService extends UnaryGrpcService {
         DriveId drive = read(request.getDriveId(), DriveId::parse);
         int noted = blobs.noteBrokenShards(drive, read(request.getShardIdsList(), IdBytesConverter::shards));
         LOG.info(
-                "Damaged shards reported: {} on drive {}, of {} blobs: {}",
+                "Damaged shards reported: {} on drive {}, {} of them new: {}",
                 request.getShardIdsCount(),
                 drive,
                 noted,

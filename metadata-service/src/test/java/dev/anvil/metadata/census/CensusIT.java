@@ -343,6 +343,16 @@ class CensusIT {
         assertThat(takeAudits()).isEmpty();
     }
 
+    @Test
+    void onlyTheFirstReportAboutALiveBlobIsANewFinding() {
+        List<BlobLayout> blobs = put(2, SPREAD);
+        CATALOGUE.deleteForGood(bucket, blobs.getFirst().blob().toString());
+        List<ShardId> shards = blobs.stream().map(blob -> ShardId.of(blob.blob(), 0)).toList();
+
+        assertThat(CATALOGUE.blobs.noteBrokenShards(drive(0), shards)).isOne();
+        assertThat(CATALOGUE.blobs.noteBrokenShards(drive(0), shards)).isZero();
+    }
+
     private List<AuditRange> takeAudits() {
         return Stream.generate(() -> audit.take(Duration.ofHours(1))).limit(10).flatMap(Optional::stream).toList();
     }
