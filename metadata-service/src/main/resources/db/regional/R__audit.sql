@@ -24,7 +24,7 @@ end $$;
 create or replace trigger require_audit_after_restore after update of halted_at on catalogue
 for each row when (new.halted_at is not null) execute function require_audit_after_restore();
 
--- Takes a range that the present round lacks, or else one that has waited for p_interval. A round begins with the newest
+-- Takes a range that the present round lacks, or one that has waited for p_interval. A round begins with the newest
 -- blobs, because a drive with outdated content lacks those. An unfinished range is handed out again after a minute.
 create or replace function take_audit_range(p_interval interval) returns setof census_range language sql as $$
     update census_range set audited = now(), taken_round = (select audit_round from census)

@@ -1,7 +1,6 @@
 package dev.anvil.gc.audit;
 
 import dev.anvil.catalogue.redundancy.AuditRange;
-import dev.anvil.catalogue.redundancy.BlobIdRange;
 import dev.anvil.catalogue.redundancy.CensusStep;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.model.DriveId;

@@ -1,14 +1,11 @@
 package dev.anvil.gc.audit;
 
-import dev.anvil.model.BlobId;
-import java.util.HashSet;
-import java.util.Map;
-import dev.anvil.catalogue.redundancy.AuditRange;
 import dev.anvil.blob.ShardException;
 import dev.anvil.catalogue.blob.BlobStatus;
-import dev.anvil.catalogue.redundancy.BlobIdRange;
+import dev.anvil.catalogue.redundancy.AuditRange;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.gc.blob.BlobCatalogue;
+import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
@@ -16,7 +13,9 @@ import dev.anvil.model.ShardPlacement;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.ClusterView;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -100,7 +99,8 @@ final class PlacementAudit implements BackgroundTask.Work {
     /** Returns the rest of the range. */
     private Optional<Progress> checkPage(Progress progress, Set<DriveId> readable) {
         AuditRange range = progress.range();
-        List<BlobStatus.Live> page = catalogue.liveBlobs(progress.after(), range.ids().last(), settings.page());
+        List<BlobStatus.Live> page =
+                catalogue.liveBlobs(progress.after(), range.ids().last(), settings.page());
         Map<DriveId, List<ShardId>> byDrive = page.stream()
                 .flatMap(blob -> blob.layout().shards().values().stream())
                 .filter(shard -> readable.contains(shard.drive()))

@@ -86,7 +86,9 @@ public final class LostDriveDetector {
     public boolean isGone(DriveId drive) {
         ClusterView view = views.get();
         return decommissioned.isDecommissioned(drive)
-                || (isLost(drive) && view.nodeOf(drive).isEmpty() && !view.lostSince().containsKey(drive));
+                || (isLost(drive)
+                        && view.nodeOf(drive).isEmpty()
+                        && !view.lostSince().containsKey(drive));
     }
 
     /** A new drive has taken the place of this one, so there is no reason to wait for its return. */

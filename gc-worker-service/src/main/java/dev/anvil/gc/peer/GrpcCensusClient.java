@@ -1,11 +1,9 @@
 package dev.anvil.gc.peer;
 
-import dev.anvil.catalogue.redundancy.AuditRange;
-import dev.anvil.metadata.v1.RequestAuditRequest;
-import dev.anvil.metadata.v1.FinishAuditRangeRequest;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.CensusProtoConverter;
 import dev.anvil.catalogue.peer.IdBytesConverter;
+import dev.anvil.catalogue.redundancy.AuditRange;
 import dev.anvil.catalogue.redundancy.BlobIdRange;
 import dev.anvil.catalogue.redundancy.CensusStep;
 import dev.anvil.catalogue.redundancy.DriveTopology;
@@ -13,6 +11,8 @@ import dev.anvil.gc.audit.CensusClient;
 import dev.anvil.metadata.v1.AdvanceCensusRequest;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc.CensusCatalogueBlockingStub;
+import dev.anvil.metadata.v1.FinishAuditRangeRequest;
+import dev.anvil.metadata.v1.RequestAuditRequest;
 import dev.anvil.metadata.v1.TakeAuditRangeRequest;
 import dev.anvil.model.DriveId;
 import io.grpc.Channel;
@@ -61,8 +61,10 @@ final class GrpcCensusClient implements CensusClient {
                 .build();
         return CatalogueCallExecutor.callIfImplemented(() -> stub.takeAuditRange(request))
                 .filter(range -> !range.getAfter().isEmpty())
-                .map(range -> new AuditRange(new BlobIdRange(
-                        IdBytesConverter.blob(range.getAfter()), IdBytesConverter.blob(range.getLast())), range.getRound()));
+                .map(range -> new AuditRange(
+                        new BlobIdRange(
+                                IdBytesConverter.blob(range.getAfter()), IdBytesConverter.blob(range.getLast())),
+                        range.getRound()));
     }
 
     @Override

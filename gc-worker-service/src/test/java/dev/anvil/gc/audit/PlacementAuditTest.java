@@ -1,10 +1,10 @@
 package dev.anvil.gc.audit;
 
-import dev.anvil.blob.ShardFailure;
-import dev.anvil.blob.ShardException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.blob.ShardException;
+import dev.anvil.blob.ShardFailure;
 import dev.anvil.catalogue.redundancy.BlobIdRange;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.model.BlobId;
@@ -32,8 +32,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class PlacementAuditTest {
-    private static final BlobIdRange ALL = new BlobIdRange(
-            new BlobId(new UUID(0x7000, Long.MIN_VALUE)), BlobId.create(Instant.EPOCH.plusSeconds(1)));
+    private static final BlobIdRange ALL =
+            new BlobIdRange(new BlobId(new UUID(0x7000, Long.MIN_VALUE)), BlobId.create(Instant.EPOCH.plusSeconds(1)));
 
     private final DriveId drive = DriveId.create();
     private final FakeCatalogue catalogue = new FakeCatalogue();
@@ -113,7 +113,7 @@ class PlacementAuditTest {
                 NodeState.UP,
                 Instant.EPOCH,
                 List.of(new DriveView(drive, 1, 0, true, driveIsReadable)),
- false);
+                false);
     }
 
     private PlacementAudit audit(Duration every) {

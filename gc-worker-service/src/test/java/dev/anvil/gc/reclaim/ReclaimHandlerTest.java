@@ -1,13 +1,5 @@
 package dev.anvil.gc.reclaim;
 
-import dev.anvil.runtime.setting.HostPort;
-import dev.anvil.runtime.membership.NodeView;
-import dev.anvil.runtime.membership.NodeState;
-import dev.anvil.runtime.membership.NodeRole;
-import dev.anvil.runtime.membership.DriveView;
-import dev.anvil.runtime.membership.ClusterView;
-import dev.anvil.model.NodeId;
-import dev.anvil.gc.blob.LostDriveDetector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.blob.ShardDeletionReason;
@@ -16,16 +8,24 @@ import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.LeasedTasks;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
+import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.gc.lease.TaskRetryDelayPolicy;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.NodeId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.model.task.TaskType;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.setting.HostPort;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

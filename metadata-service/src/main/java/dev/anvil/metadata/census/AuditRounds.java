@@ -2,9 +2,9 @@ package dev.anvil.metadata.census;
 
 import dev.anvil.catalogue.redundancy.AuditRange;
 import dev.anvil.catalogue.redundancy.Tolerance;
-import dev.anvil.model.DriveId;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.model.DriveId;
 import java.time.Duration;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -45,10 +45,11 @@ public final class AuditRounds {
 
     /** Returns a range that the present round lacks, or that no worker has taken within this interval. */
     public Optional<AuditRange> take(Duration interval) {
-        return database.statement(jdbc -> jdbc.sql("select after_id, last_id, taken_round from take_audit_range(?::interval)")
-                .param(SqlValues.interval(interval))
-                .query((row, _) -> new AuditRange(CensusCounter.ids(row), row.getLong("taken_round")))
-                .optional());
+        return database.statement(
+                jdbc -> jdbc.sql("select after_id, last_id, taken_round from take_audit_range(?::interval)")
+                        .param(SqlValues.interval(interval))
+                        .query((row, _) -> new AuditRange(CensusCounter.ids(row), row.getLong("taken_round")))
+                        .optional());
     }
 
     /** The range may have been split meanwhile. If it has absorbed another one, it stays unverified. */

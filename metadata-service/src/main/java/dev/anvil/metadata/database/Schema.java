@@ -1,23 +1,20 @@
 package dev.anvil.metadata.database;
 
-import org.flywaydb.core.api.FlywayException;
-import java.sql.SQLException;
-import java.sql.ResultSet;
-import java.sql.Statement;
 import java.sql.Connection;
-import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.api.migration.JavaMigration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The global and the regional database schema. Versioned migrations create tables and indexes, repeatable ones define
@@ -70,7 +67,8 @@ public enum Schema {
     /** If a migration waited for the lock of a table instead, all requests for that table would wait behind it. */
     private void awaitBackups(Statement statement) throws SQLException {
         statement.execute("set local idle_in_transaction_session_timeout = 0");
-        try (ResultSet locked = statement.executeQuery("select where pg_try_advisory_xact_lock(" + MIGRATION_LOCK + ")")) {
+        try (ResultSet locked =
+                statement.executeQuery("select where pg_try_advisory_xact_lock(" + MIGRATION_LOCK + ")")) {
             if (locked.next()) {
                 return;
             }

@@ -1,29 +1,29 @@
 package dev.anvil.metadata.rpc;
 
-import dev.anvil.metadata.census.AuditRounds;
-import dev.anvil.catalogue.redundancy.BlobIdRange;
-import dev.anvil.model.DriveId;
-import dev.anvil.catalogue.redundancy.AuditRange;
-import dev.anvil.metadata.v1.RequestAuditResponse;
-import dev.anvil.metadata.v1.RequestAuditRequest;
-import dev.anvil.metadata.v1.FinishAuditRangeResponse;
-import dev.anvil.metadata.v1.FinishAuditRangeRequest;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.catalogue.peer.CensusProtoConverter;
 import dev.anvil.catalogue.peer.IdBytesConverter;
+import dev.anvil.catalogue.redundancy.AuditRange;
+import dev.anvil.catalogue.redundancy.BlobIdRange;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.Tolerance;
+import dev.anvil.metadata.census.AuditRounds;
 import dev.anvil.metadata.census.CensusCounter;
 import dev.anvil.metadata.census.CensusReader;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.v1.AdvanceCensusRequest;
 import dev.anvil.metadata.v1.AdvanceCensusResponse;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc;
+import dev.anvil.metadata.v1.FinishAuditRangeRequest;
+import dev.anvil.metadata.v1.FinishAuditRangeResponse;
 import dev.anvil.metadata.v1.GetCensusRequest;
 import dev.anvil.metadata.v1.GetCensusResponse;
+import dev.anvil.metadata.v1.RequestAuditRequest;
+import dev.anvil.metadata.v1.RequestAuditResponse;
 import dev.anvil.metadata.v1.TakeAuditRangeRequest;
 import dev.anvil.metadata.v1.TakeAuditRangeResponse;
+import dev.anvil.model.DriveId;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -58,8 +58,10 @@ final class CensusCatalogueService extends UnaryGrpcService {
     TakeAuditRangeResponse takeAuditRange(TakeAuditRangeRequest request) {
         TakeAuditRangeResponse.Builder response = TakeAuditRangeResponse.newBuilder();
         audit.take(Duration.ofSeconds(Integer.toUnsignedLong(request.getIntervalSeconds())))
-                .ifPresent(range -> response.setAfter(IdBytesConverter.of(range.ids().after()))
-                        .setLast(IdBytesConverter.of(range.ids().last())).setRound(range.round()));
+                .ifPresent(range -> response.setAfter(
+                                IdBytesConverter.of(range.ids().after()))
+                        .setLast(IdBytesConverter.of(range.ids().last()))
+                        .setRound(range.round()));
         return response.build();
     }
 

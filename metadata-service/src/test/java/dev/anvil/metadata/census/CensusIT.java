@@ -1,12 +1,12 @@
 package dev.anvil.metadata.census;
 
-import dev.anvil.catalogue.redundancy.AuditRange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.catalogue.redundancy.AuditRange;
 import dev.anvil.catalogue.redundancy.BlobCount;
 import dev.anvil.catalogue.redundancy.BlobRedundancy;
 import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
@@ -226,7 +226,8 @@ class CensusIT {
         CATALOGUE.deleteForGood(bucket, blob.blob().toString());
         lose(0);
         countAll();
-        List<ShardId> shards = blob.shards().values().stream().map(ShardPlacement::shard).toList();
+        List<ShardId> shards =
+                blob.shards().values().stream().map(ShardPlacement::shard).toList();
 
         assertThat(CATALOGUE.blobs.forgetShards(Map.of(blob.blob(), shards))).hasSize(1);
 
@@ -330,7 +331,9 @@ class CensusIT {
 
         audit.beginFor(drive(0));
         List<AuditRange> ranges = takeAudits();
-        assertThat(ranges.reversed()).extracting(range -> range.ids().after().toString()).isSorted();
+        assertThat(ranges.reversed())
+                .extracting(range -> range.ids().after().toString())
+                .isSorted();
         for (AuditRange range : ranges) {
             assertThat(read().survives()).isEqualTo(new Tolerance(1, 0, 0));
             audit.beginFor(drive(0));
@@ -347,14 +350,18 @@ class CensusIT {
     void onlyTheFirstReportAboutALiveBlobIsANewFinding() {
         List<BlobLayout> blobs = put(2, SPREAD);
         CATALOGUE.deleteForGood(bucket, blobs.getFirst().blob().toString());
-        List<ShardId> shards = blobs.stream().map(blob -> ShardId.of(blob.blob(), 0)).toList();
+        List<ShardId> shards =
+                blobs.stream().map(blob -> ShardId.of(blob.blob(), 0)).toList();
 
         assertThat(CATALOGUE.blobs.noteBrokenShards(drive(0), shards)).isOne();
         assertThat(CATALOGUE.blobs.noteBrokenShards(drive(0), shards)).isZero();
     }
 
     private List<AuditRange> takeAudits() {
-        return Stream.generate(() -> audit.take(Duration.ofHours(1))).limit(10).flatMap(Optional::stream).toList();
+        return Stream.generate(() -> audit.take(Duration.ofHours(1)))
+                .limit(10)
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** The truth comes from trying every set of failures. */

@@ -111,7 +111,8 @@ public final class BackupCommands {
                     }
                 });
             } catch (IOException | SQLException | ClientFailure | InvalidSettingException e) {
-                output.remark("The states of backups are unknown, because the catalogue cannot be read: " + FailureMessage.of(e));
+                output.remark("The states of backups are unknown, because the catalogue cannot be read: "
+                        + FailureMessage.of(e));
                 return Optional.empty();
             }
         }

@@ -1,7 +1,7 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.catalogue.redundancy.BlobCount;
+import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.standalone.database.PostgresSession;
@@ -49,7 +49,8 @@ final class BackupRows implements AutoCloseable {
             boolean finished,
             boolean tested,
             boolean hasObjects,
-            List<Loss> losses, BlobCount purged,
+            List<Loss> losses,
+            BlobCount purged,
             int lostDrives,
             int spareShards) {
         boolean isComplete() {
@@ -127,7 +128,7 @@ final class BackupRows implements AutoCloseable {
                                 .map(Loss::valueOf)
                                 .toList(),
                         new BlobCount(row.getLong("purged_blobs"), row.getLong("purged_bytes")),
-row.getInt("lost"),
+                        row.getInt("lost"),
                         row.getInt("spare_shards")));
     }
 

@@ -1,8 +1,8 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.catalogue.redundancy.BlobCount;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.catalogue.redundancy.BlobCount;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,14 +16,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BackupCreatorTest {
     /** The newest backup is on the left. It has objects (o), is empty (e) or incomplete (i), or has no file (m). */
     @ParameterizedTest
-    @CsvSource({"oo, oo", "oooo, oo--", "eeeeooo, ee--oo-", "ommoo, ommo-", "ooem, oo--", "iiimoo, ii--o-", "oioo, oi--"})
+    @CsvSource({"oo, oo", "oooo, oo--", "eeeeooo, ee--oo-", "ommoo, ommo-", "ooem, oo--", "iiimoo, ii--o-", "oioo, oi--"
+    })
     void onlyBackupsThatAreAsGoodSupersedeAnother(String kinds, String expected) {
         List<BackupRows.Row> rows = new ArrayList<>();
         Set<BackupName> files = new HashSet<>();
         for (int age = 0; age < kinds.length(); age++) {
             BackupName name = BackupName.create(Instant.EPOCH.minusSeconds(age), new UUID(1, 1));
             List<BackupRows.Loss> losses = kinds.charAt(age) == 'i' ? List.of(BackupRows.Loss.PURGE) : List.of();
-            rows.add(new BackupRows.Row(name, "/backups", true, true, kinds.charAt(age) != 'e', losses, BlobCount.ZERO, 0, 2));
+            rows.add(new BackupRows.Row(
+                    name, "/backups", true, true, kinds.charAt(age) != 'e', losses, BlobCount.ZERO, 0, 2));
             if (kinds.charAt(age) != 'm') {
                 files.add(name);
             }

@@ -1,16 +1,11 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.cli.instance.EnvFile;
-import picocli.CommandLine;
-import java.time.Duration;
-import java.io.OutputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.standalone.database.DatabaseDump;
@@ -22,9 +17,13 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +40,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** Backups of a catalogue without services. {@code BackupCommandsIT} runs the commands with whole instances. */
 @RunsIn(Level.CI)
@@ -172,12 +172,14 @@ class BackupIT {
     @Test
     void migrationWaitsForABackupWithoutBlockingRequests() throws Exception {
         String url = newDatabase("migrating");
-        assertThat(Schema.REGIONAL.createTables(PostgresSession.dataSource(url), "20")).isTrue();
+        assertThat(Schema.REGIONAL.createTables(PostgresSession.dataSource(url), "20"))
+                .isTrue();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 PostgresSession backup = PostgresSession.open(url)) {
             DatabaseDump.takeSnapshot(backup);
             Future<?> migration = threads.submit(() -> Schema.REGIONAL.migrate(PostgresSession.dataSource(url)));
-            await().atMost(Duration.ofMinutes(2)).until(() -> backup.isTrue("exists (select from pg_locks where not granted)"));
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> backup.isTrue("exists (select from pg_locks where not granted)"));
 
             execute(url, "begin; lock table blob in row exclusive mode nowait; commit");
 

@@ -1,18 +1,18 @@
 package dev.anvil.storage.drive;
 
-import java.util.stream.Stream;
-import java.util.Collections;
-import java.util.Collection;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The device whose failure destroys a folder. Partitions and logical volumes of one device are the same disk, as are
@@ -120,6 +120,9 @@ public record Disk(String name, boolean rotating) {
     }
 
     private static List<Path> entriesOf(Path folder) {
-        return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Stream::of).map(File::toPath).toList();
+        return Stream.ofNullable(folder.toFile().listFiles())
+                .flatMap(Stream::of)
+                .map(File::toPath)
+                .toList();
     }
 }

@@ -1,7 +1,6 @@
 package dev.anvil.storage.drive;
 
 import dev.anvil.model.NodeId;
-import dev.anvil.runtime.membership.DriveView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,7 +59,8 @@ final class SharedFileSystemDetector {
      * same id for it; elsewhere only the drives of one node do. Overlapping disks of a node get the same id.
      */
     static long diskId(Disk disk, List<Disk> disksOfNode, NodeId node) {
-        String name = BOOT_ID.orElseGet(node::toString) + " " + disk.mergedWith(disksOfNode).name();
+        String name = BOOT_ID.orElseGet(node::toString) + " "
+                + disk.mergedWith(disksOfNode).name();
         return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
     }
 

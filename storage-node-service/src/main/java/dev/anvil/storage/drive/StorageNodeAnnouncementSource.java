@@ -77,7 +77,9 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                 status.usedBytes(),
                 healthy && !status.isFull(),
                 healthy,
-                open.disk().map(disk -> SharedFileSystemDetector.diskId(disk, disks, drives.node())).orElse(DriveView.UNKNOWN_DISK),
+                open.disk()
+                        .map(disk -> SharedFileSystemDetector.diskId(disk, disks, drives.node()))
+                        .orElse(DriveView.UNKNOWN_DISK),
                 new DriveView.Space(status.usableBytes(), Math.max(0, status.usedBytes() - status.liveBytes())),
                 new DriveView.Details(folder(open), open.device(), problem(status), open.replaced()));
     }

@@ -1,13 +1,13 @@
 package dev.anvil.storage.drive;
 
-import java.util.stream.Stream;
-import java.util.List;
-import dev.anvil.model.NodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,7 +80,9 @@ class DiskTest {
         List<Disk> disks = Stream.of("sda+sdb", "sdd", "sdc+sdd", "sdb+sdc", "sdaa")
                 .map(name -> new Disk(name, false))
                 .toList();
-        List<Long> ids = disks.stream().map(disk -> SharedFileSystemDetector.diskId(disk, disks, node)).toList();
+        List<Long> ids = disks.stream()
+                .map(disk -> SharedFileSystemDetector.diskId(disk, disks, node))
+                .toList();
 
         assertThat(ids.subList(0, 4)).containsOnly(ids.getFirst()).doesNotContain(ids.getLast());
     }

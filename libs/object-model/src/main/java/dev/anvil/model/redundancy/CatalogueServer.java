@@ -81,7 +81,9 @@ public record CatalogueServer(
 
     /** Returns how many of the synchronous standbys are known only by their names, and may be far behind. */
     public int unverifiedStandbys() {
-        return (int) standbys.stream().filter(standby -> standby.state() == Standby.State.CONNECTED).count();
+        return (int) standbys.stream()
+                .filter(standby -> standby.state() == Standby.State.CONNECTED)
+                .count();
     }
 
     public int missingStandbys() {
