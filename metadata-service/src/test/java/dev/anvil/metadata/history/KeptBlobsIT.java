@@ -99,8 +99,8 @@ class KeptBlobsIT {
         assertThat(valueOf("losses", before)).isEqualTo("{}");
         assertThat(valueOf("losses", after)).isEqualTo("{PURGE}");
         assertThat(valueOf("(purged_blobs, purged_bytes)", before)).isEqualTo("(0,0)");
-        assertThat(valueOf("purged_blobs", after)).isEqualTo("1");
-        assertThat(valueOf("purged_bytes", after)).isEqualTo("60");
+        assertThat(valueOf("purged_blobs", after)).isEqualTo("3");
+        assertThat(valueOf("purged_bytes", after)).isEqualTo("130");
     }
 
     @Test
