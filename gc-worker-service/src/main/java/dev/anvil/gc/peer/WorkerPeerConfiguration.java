@@ -20,7 +20,6 @@ import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.membership.NodeState;
-import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -64,11 +63,7 @@ class WorkerPeerConfiguration {
 
     @Bean
     DriveAddresses driveAddresses(MembershipLink membership) {
-        return drive -> membership
-                .current()
-                .nodeOf(drive)
-                .filter(node -> node.state().mayAnswer())
-                .map(NodeView::address);
+        return new WorkerDriveAddresses(membership::current);
     }
 
     @Bean

@@ -55,7 +55,9 @@ final class PlacementTest {
         }
         drives.add(new PlacementDrive(drive(), node(), "a", 0, DriveState.UP));
         List<DriveId> candidates = new PlacementView(drives).drivesFor(BlobId.create(BIRTH));
-        assertThat(candidates).containsExactly(drives.getFirst().id());
+        assertThat(candidates)
+                .as("up and suspect")
+                .containsExactlyInAnyOrder(drives.get(0).id(), drives.get(1).id());
     }
 
     @RunsIn(Level.CI)
@@ -328,7 +330,7 @@ final class PlacementTest {
     }
 
     @Test
-    void suspectDrivesAreWrittenToOnlyIfNoDriveIsUp() {
+    void suspectDrivesAreOfferedToWriters() {
         PlacementDrive suspect = new PlacementDrive(drive(), node(), "a", TERABYTE, DriveState.SUSPECT);
         PlacementDrive full = new PlacementDrive(drive(), node(), "a", TERABYTE, DriveState.READ_ONLY);
         PlacementDrive well = new PlacementDrive(drive(), node(), "a", TERABYTE, DriveState.UP);
@@ -336,6 +338,6 @@ final class PlacementTest {
 
         assertThat(new PlacementView(List.of(suspect, full)).drivesFor(blob)).containsExactly(suspect.id());
         assertThat(new PlacementView(List.of(suspect, full, well)).drivesFor(blob))
-                .containsExactly(well.id());
+                .containsExactlyInAnyOrder(well.id(), suspect.id());
     }
 }

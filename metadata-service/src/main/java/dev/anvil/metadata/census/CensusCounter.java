@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -158,22 +157,6 @@ public final class CensusCounter {
                                 .collect(Collectors.toSet()),
                         row.getBoolean("complete")))
                 .single());
-    }
-
-    /** Returns the range that has waited longest for its comparison with the drives, if it has for this interval. */
-    public Optional<BlobIdRange> takeAuditRange(Duration interval) {
-        return database.statement(jdbc -> jdbc.sql("""
-                        update census_range set audited = now()
-                        where after_id = (
-                            select after_id from census_range
-                            where audited not between now() - ?::interval and clock_timestamp()
-                                -- A restored catalogue may refer to shards that were deleted since.
-                                or audited < (select halted_at from catalogue where halted_at < now())
-                            order by audited limit 1 for update skip locked)
-                        returning after_id, last_id""")
-                .param(SqlValues.interval(interval))
-                .query((row, _) -> ids(row))
-                .optional());
     }
 
     static BlobIdRange ids(ResultSet row) throws SQLException {

@@ -1,13 +1,20 @@
 package dev.anvil.metadata.database;
 
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.api.migration.JavaMigration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The global and the regional database schema. Versioned migrations create tables and indexes, repeatable ones define
@@ -19,6 +26,11 @@ public enum Schema {
 
     /** A schema with this name marks a database into which a backup has been loaded only in part. */
     public static final String UNFINISHED_RESTORE = "anvil_restore";
+
+    /** The key of an advisory lock that a backup shares while it reads the tables, and that a migration needs. */
+    public static final String MIGRATION_LOCK = "hashtext('anvil_migration')";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Schema.class);
 
     private final String migrations;
 
@@ -32,9 +44,37 @@ public enum Schema {
      */
     public void migrate(DataSource dataSource) {
         Flyway flyway = flyway(dataSource).load();
-        if (!isLater(flyway.info())) {
-            flyway.migrate();
+        MigrationInfoService info = flyway.info();
+        if (isLater(info)) {
+            return;
         }
+        if (info.pending().length == 0) {
+            // This only validates, so an ordinary start does not wait for a backup.
+            flyway.migrate();
+            return;
+        }
+        try (Connection connection = dataSource.getConnection();
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            awaitBackups(statement);
+            flyway.migrate();
+            connection.commit();
+        } catch (SQLException e) {
+            throw new FlywayException("cannot lock the database for its migration", e);
+        }
+    }
+
+    /** If a migration waited for the lock of a table instead, all requests for that table would wait behind it. */
+    private void awaitBackups(Statement statement) throws SQLException {
+        statement.execute("set local idle_in_transaction_session_timeout = 0");
+        try (ResultSet locked =
+                statement.executeQuery("select where pg_try_advisory_xact_lock(" + MIGRATION_LOCK + ")")) {
+            if (locked.next()) {
+                return;
+            }
+        }
+        LOG.info("The migration of a database waits for a running backup or another migration: {}", this);
+        statement.execute("select pg_advisory_xact_lock(" + MIGRATION_LOCK + ")");
     }
 
     /**

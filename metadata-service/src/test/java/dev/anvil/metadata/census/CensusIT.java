@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.catalogue.redundancy.AuditRange;
 import dev.anvil.catalogue.redundancy.BlobCount;
 import dev.anvil.catalogue.redundancy.BlobRedundancy;
 import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
@@ -59,6 +60,7 @@ class CensusIT {
     private final Set<DriveId> lost = new HashSet<>();
     private final CensusCounter counter = new CensusCounter(CATALOGUE.database, RANGE, Duration.ofHours(1));
     private final CensusCounter slowCounter = new CensusCounter(CATALOGUE.database, RANGE, Duration.ZERO);
+    private final AuditRounds audit = new AuditRounds(CATALOGUE.database);
     private final Instant start = Instant.now().minus(Duration.ofHours(2));
     private int created;
 
@@ -66,7 +68,7 @@ class CensusIT {
     void reset() {
         sql("""
                 delete from blob; delete from outbox; delete from changed_blob; delete from abandoned_shards;
-                delete from census; insert into census default values;
+                delete from census; insert into census default values; delete from unverified_drive;
                 with former as (delete from census_range returning *)
                 insert into census_range (after_id, last_id)
                 select min(after_id::text)::uuid, max(last_id::text)::uuid from former""");
@@ -219,6 +221,21 @@ class CensusIT {
     }
 
     @Test
+    void shardsThatAReclaimLeavesOnALostDriveCountAsAbandoned() {
+        BlobLayout blob = put(1, SPREAD).getFirst();
+        CATALOGUE.deleteForGood(bucket, blob.blob().toString());
+        lose(0);
+        countAll();
+        List<ShardId> shards =
+                blob.shards().values().stream().map(ShardPlacement::shard).toList();
+
+        assertThat(CATALOGUE.blobs.forgetShards(Map.of(blob.blob(), shards))).hasSize(1);
+
+        assertThat(CATALOGUE.blobs.settleAbandonedShards(drive(0), 0)).isOne();
+        assertThat(CATALOGUE.blobs.settleAbandonedShards(drive(1), 0)).isZero();
+    }
+
+    @Test
     void lostTasksAreRequestedAgainAndDoNotBlockOtherRepairs() {
         put(16, SPREAD);
         lose(0);
@@ -276,7 +293,7 @@ class CensusIT {
         put(30, SPREAD);
         countAll();
         sql("update census_range set audited = now() - interval '2 hours'");
-        assertThat(Stream.generate(() -> counter.takeAuditRange(Duration.ofHours(1)))
+        assertThat(Stream.generate(() -> audit.take(Duration.ofHours(1)).map(AuditRange::ids))
                         .limit(10)
                         .flatMap(Optional::stream)
                         .flatMap(range -> CATALOGUE.blobs.liveBlobs(range.after(), range.last(), 100).stream()))
@@ -285,15 +302,66 @@ class CensusIT {
     }
 
     @Test
-    void aRestoredCatalogueIsAuditedAtOnce() {
-        sql("update census_range set audited = now() - interval '1 minute'");
-        assertThat(counter.takeAuditRange(Duration.ofHours(1))).isEmpty();
-        sql("update catalogue set halted_at = now() - interval '1 second'");
-        try {
-            assertThat(counter.takeAuditRange(Duration.ofHours(1))).isPresent();
-        } finally {
-            sql("update catalogue set halted_at = null");
+    void aRestoredCataloguePromisesNothingUntilItsAuditHasEnded() {
+        put(30, SPREAD);
+        audit.begin();
+        AuditRange takenBefore = takeAudits().getFirst();
+        sql("update catalogue set halted_at = now(); update catalogue set halted_at = null");
+        audit.finish(takenBefore);
+        countAll();
+        List<AuditRange> ranges = takeAudits();
+        ranges.stream().skip(1).forEach(audit::finish);
+        assertThat(read().survives()).isEqualTo(Tolerance.NONE);
+        assertThat(read().countedShare()).isStrictlyBetween(0.0, 1.0);
+
+        sql("update census_range set audited = now() - interval '2 minutes'");
+        assertThat(takeAudits()).as("the range of a worker that has failed").containsExactly(ranges.getFirst());
+        audit.finish(ranges.getFirst());
+
+        assertThat(read().survives().disks()).isEqualTo(2);
+        assertThat(read().isCounting()).isFalse();
+    }
+
+    @Test
+    void aDriveThatLacksShardsCountsAgainAfterOneRoundFromTheNewestBlobs() {
+        put(30, SPREAD);
+        countAll();
+        audit.begin();
+        assertThat(read().survives().disks()).as("after a mere restart").isEqualTo(2);
+
+        audit.beginFor(drive(0));
+        List<AuditRange> ranges = takeAudits();
+        assertThat(ranges.reversed())
+                .extracting(range -> range.ids().after().toString())
+                .isSorted();
+        for (AuditRange range : ranges) {
+            assertThat(read().survives()).isEqualTo(new Tolerance(1, 0, 0));
+            audit.beginFor(drive(0));
+            audit.finish(range);
         }
+
+        put(30, SPREAD);
+        countAll();
+        assertThat(read().survives().disks()).isEqualTo(2);
+        assertThat(takeAudits()).isEmpty();
+    }
+
+    @Test
+    void onlyTheFirstReportAboutALiveBlobIsANewFinding() {
+        List<BlobLayout> blobs = put(2, SPREAD);
+        CATALOGUE.deleteForGood(bucket, blobs.getFirst().blob().toString());
+        List<ShardId> shards =
+                blobs.stream().map(blob -> ShardId.of(blob.blob(), 0)).toList();
+
+        assertThat(CATALOGUE.blobs.noteBrokenShards(drive(0), shards)).isOne();
+        assertThat(CATALOGUE.blobs.noteBrokenShards(drive(0), shards)).isZero();
+    }
+
+    private List<AuditRange> takeAudits() {
+        return Stream.generate(() -> audit.take(Duration.ofHours(1)))
+                .limit(10)
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** The truth comes from trying every set of failures. */

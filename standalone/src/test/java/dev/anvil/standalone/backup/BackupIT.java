@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.standalone.database.DatabaseDump;
@@ -16,9 +17,13 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +40,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** Backups of a catalogue without services. {@code BackupCommandsIT} runs the commands with whole instances. */
 @RunsIn(Level.CI)
@@ -133,6 +139,52 @@ class BackupIT {
             rows.forget(name);
 
             assertThat(row.lostDrives()).isGreaterThan(row.spareShards());
+        }
+    }
+
+    @Test
+    void restoreWarnsOfAnIncompleteBackupBeforeItIsConfirmed(@TempDir Path data) throws Exception {
+        new EnvFile(VARIABLES).write(new DataFolder(data).secrets());
+        new EnvFile(source.variables()).write(new DataFolder(data).databases());
+        BackupName name = BackupName.create(Instant.EPOCH, new UUID(3, 3));
+        Files.createFile(data.resolve(name.file()));
+        assertThat(unconfirmedRestore(name, data)).contains("WARNING  It is not known");
+        try (BackupRows rows = BackupRows.open(source)) {
+            rows.begin(name, data.toString());
+            rows.finish(name, true);
+            assertThat(unconfirmedRestore(name, data)).isEmpty();
+
+            execute(source.regional(), "update backup set losses = '{PURGE}', purged_blobs = 3, purged_bytes = 2048");
+            assertThat(unconfirmedRestore(name, data)).contains("is incomplete", "up to 3 objects with 2.0 KiB");
+            rows.forget(name);
+        }
+    }
+
+    private static String unconfirmedRestore(BackupName name, Path data) {
+        StringWriter out = new StringWriter();
+        BackupCommands.Restore command = new BackupCommands.Restore();
+        new CommandLine(command).setOut(new PrintWriter(out)).parseArgs(name.value(), "--from", data.toString());
+        assertThatThrownBy(() -> command.run(BackupEnvironment.read(new DataFolder(data), Map.of())))
+                .hasMessageContaining("--yes");
+        return out.toString();
+    }
+
+    @Test
+    void migrationWaitsForABackupWithoutBlockingRequests() throws Exception {
+        String url = newDatabase("migrating");
+        assertThat(Schema.REGIONAL.createTables(PostgresSession.dataSource(url), "20"))
+                .isTrue();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                PostgresSession backup = PostgresSession.open(url)) {
+            DatabaseDump.takeSnapshot(backup);
+            Future<?> migration = threads.submit(() -> Schema.REGIONAL.migrate(PostgresSession.dataSource(url)));
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> backup.isTrue("exists (select from pg_locks where not granted)"));
+
+            execute(url, "begin; lock table blob in row exclusive mode nowait; commit");
+
+            DatabaseDump.write(backup, new DataOutputStream(OutputStream.nullOutputStream()));
+            migration.get();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.anvil.blob.peer;
 
+import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
@@ -64,14 +65,18 @@ final class DriveConnection {
         return circuitBreaker.isLikelyReachable();
     }
 
+    boolean cannotConnect() {
+        return channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
+    }
+
     void resetFailures() {
         circuitBreaker.resetFailures();
     }
 
     /** The write stream, ready to accept a unit. */
-    DriveWriteStream writeStream(Duration timeout) {
+    DriveWriteStream writeStream(Duration timeout, Patience patience) {
         DriveWriteStream current = openStream();
-        current.awaitReady(timeout);
+        current.awaitReady(timeout, patience);
         return current;
     }
 
@@ -110,7 +115,7 @@ final class DriveConnection {
         return read;
     }
 
-    void delete(List<ShardId> shards, ShardDeletionReason reason, Duration timeout) {
+    void delete(List<ShardId> shards, ShardDeletionReason reason, Duration timeout, DriveAddresses addresses) {
         resetBackoff();
         try {
             for (int from = 0; from < shards.size(); from += MAX_DELETES) {
@@ -121,9 +126,11 @@ final class DriveConnection {
                 for (ShardId shard : shards.subList(from, Math.min(shards.size(), from + MAX_DELETES))) {
                     request.addShardIds(UuidBytes.of(shard.value()));
                 }
-                var _ = ShardServiceGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
-                        .deleteShards(request.build());
+                var _ = addresses.awaitWhileUp(
+                        drive,
+                        ShardServiceGrpc.newFutureStub(channel)
+                                .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
+                                .deleteShards(request.build()));
             }
         } catch (StatusRuntimeException e) {
             ShardException failure = GrpcShardExceptionFactory.of(drive, e.getStatus(), e.getTrailers());
@@ -145,8 +152,7 @@ final class DriveConnection {
     /** gRPC's backoff between connection attempts grows to minutes, which is too long for a node that has returned. */
     private void resetBackoff() {
         long now = System.nanoTime();
-        if (now - reconnectedNanos > RECONNECT_NANOS
-                && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+        if (now - reconnectedNanos > RECONNECT_NANOS && cannotConnect()) {
             reconnectedNanos = now;
             channel.resetConnectBackoff();
         }
