@@ -56,6 +56,9 @@ public final class Failover {
     /** A standby that reaches the primary, but has not been able to follow it for this long, is copied again. */
     private static final long STUCK_MILLIS = 20_000;
 
+    /** A member whose Raft has not started for this long, as with a damaged log, returns under a new id. */
+    private static final long RAFT_REPAIR_MILLIS = 60_000;
+
     /** The way to the primary of a term: directly, or through a member that has a link to it. */
     public record Route(int term, CatalogueMember via) {}
 
@@ -92,6 +95,7 @@ public final class Failover {
     private long termChangedAt;
     private long promisedAt;
     private long hurriedAt;
+    private long raftFailedAt;
     private long checkedAt = Contacts.NEVER;
     private long failedAt = Contacts.NEVER;
     private long resignedAt = Contacts.NEVER;
@@ -177,6 +181,7 @@ public final class Failover {
 
     /** Takes the reason why this member cannot vote, or an empty text. */
     public synchronized void setRaftFailure(String failure) {
+        raftFailedAt = raftFailure.isEmpty() ? clock.getAsLong() : raftFailedAt;
         raftFailure = failure;
     }
 
@@ -266,7 +271,7 @@ public final class Failover {
     /** MAJORITY and TIMELINE. If two members have the same log, Raft accepts one of them. */
     private Optional<Roster> candidacy() {
         Optional<LogPosition> own = report();
-        if (own.isEmpty() || stopping) {
+        if (own.isEmpty() || stopping || cannotVote()) {
             return Optional.empty();
         }
         Set<String> notNewer = otherMembers()
@@ -321,6 +326,7 @@ public final class Failover {
     }
 
     private @Nullable FailoverStep choose() {
+        dismissed |= cannotVote() && !isElected() && othersSuffice();
         if (dismissed) {
             return new FailoverStep.Leave(roster);
         }
@@ -341,6 +347,17 @@ public final class Failover {
         return stepOfStandby();
     }
 
+    private boolean cannotVote() {
+        return !raftFailure.isEmpty() && since(raftFailedAt) > RAFT_REPAIR_MILLIS;
+    }
+
+    private boolean othersSuffice() {
+        Set<String> current = primaryStatus().map(MemberStatus.Primary::current).orElse(Set.of());
+        return roster.members().stream()
+                .map(CatalogueMember::id)
+                .allMatch(id -> id.equals(self.id()) || roster.isPrimary(id) || current.contains(id));
+    }
+
     private @Nullable FailoverStep stepOfPrimary() {
         if (state.candidate) {
             state.candidate = false;
@@ -352,7 +369,7 @@ public final class Failover {
         if (primary == null) {
             return null;
         }
-        boolean canLeave = roster.isLeaving(self.id()) && primary.current().size() >= roster.neededReports();
+        boolean canLeave = (roster.isLeaving(self.id()) || cannotVote()) && othersSuffice();
         if (roster.hasFailover() && (stopping || canLeave)) {
             return state.checkpointed
                     ? enter(ServerPhase.STOPPING, new FailoverStep.StopPrimary())

@@ -167,6 +167,16 @@ class FailoverTest {
     }
 
     @Test
+    void aMemberThatCannotVoteReturnsUnderANewId() {
+        start("a", "a");
+        Failover damaged = cluster.primary().failover;
+
+        damaged.setRaftFailure("its log is damaged");
+
+        cluster.runUntil(() -> cluster.isHealthy() && !cluster.roster().isMember(damaged.self().id()), 2 * MINUTE);
+    }
+
+    @Test
     void membersMoveToNewZones() {
         start("a", "a");
 

@@ -60,6 +60,18 @@ public final class MemberFolder {
         }
     }
 
+    /** Ratis would begin a new log if it finds none, and the member could then vote twice in one election. */
+    void requireRaftLog(String id) throws IOException {
+        Path log = raft().resolve(id);
+        Path voter = root.resolve("voter");
+        if (Files.notExists(voter) || !Files.readString(voter).equals(id)) {
+            DurableFile.syncName(Files.createDirectories(log));
+            DurableFile.write(voter, id);
+        } else if (Files.notExists(log)) {
+            throw new IOException("the log of Raft is missing: " + log);
+        }
+    }
+
     Path raft() {
         return root.resolve("raft");
     }

@@ -38,6 +38,7 @@ final class MemberVoter implements Closeable {
         }
         failover.setRaftFailure("its Raft server does not run");
         close();
+        folder.requireRaftLog(id);
         RaftNetwork network = (recipient, kind, message) -> nodes.callRaft(
                 failover.roster().member(recipient).orElseThrow(() -> new IOException(recipient + " is not a member")),
                 kind,
