@@ -88,6 +88,7 @@ public final class Failover {
     private Map<String, MemberMachine> machines = Map.of();
     private String serverFailure = "";
     private String raftFailure = "";
+    private boolean full;
     private boolean stopping;
     private boolean dismissed;
 
@@ -185,6 +186,11 @@ public final class Failover {
         raftFailure = failure;
     }
 
+    /** A primary whose disk is nearly full refuses additions, so it hands over if the other members have room. */
+    public synchronized void setFull(boolean nowFull) {
+        full = nowFull;
+    }
+
     /** Checks more often for a moment, for example because the connection of a standby has ended. */
     public synchronized void hurry() {
         hurriedAt = clock.getAsLong();
@@ -217,7 +223,14 @@ public final class Failover {
                                 primary.forks(),
                                 primary.current(),
                                 selection(primary).changesMembers())),
-                serverFailure.isEmpty() ? raftFailure : serverFailure);
+                failure());
+    }
+
+    private String failure() {
+        return Stream.of(serverFailure, raftFailure, full ? "the disk of its data folder is nearly full" : "")
+                .filter(reason -> !reason.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     /** While all is well, every node calls the primary, and the primary calls no node. */
@@ -290,10 +303,6 @@ public final class Failover {
     }
 
     private Optional<Roster> proposalOfPrimary() {
-        if (roster.hasFailover() && running.filter(this::hangs).isPresent()) {
-            serverFailure = "its PostgreSQL or the disk of its data folder does not answer";
-            resign();
-        }
         if (!state.phase.leads() && !state.candidate) {
             // STANDBY
             return Optional.of(roster.withElection(true));
@@ -304,6 +313,21 @@ public final class Failover {
             }
             return serves() && !stopping ? selection(primary).next() : Optional.empty();
         });
+    }
+
+    /** Ends the term of a primary that is of no use. The loop of the calls does this, because the others may hang. */
+    public synchronized void checkPrimary() {
+        if (!isElected() || !roster.hasFailover() || !(state.phase.leads() || state.candidate)) {
+            return;
+        }
+        boolean failsToReplicate = servingTerm().filter(primary -> !primary.hasStandby()).isPresent()
+                && otherMembers().filter(other -> other.phase() == ServerPhase.FOLLOWING).count() >= roster.neededReports();
+        state.stuckSince = failsToReplicate ? OptionalLong.of(state.stuckSince.orElseGet(clock)) : OptionalLong.empty();
+        // It resigns before the standbys conclude that their own data is at fault.
+        if (running.filter(this::hangs).isPresent() || state.stuckSince.stream().anyMatch(time -> since(time) > STUCK_MILLIS * 3 / 4)) {
+            serverFailure = "its PostgreSQL or the disk of its data folder does not answer";
+            resign();
+        }
     }
 
     private boolean hangs(RunningStep step) {
@@ -369,7 +393,8 @@ public final class Failover {
         if (primary == null) {
             return null;
         }
-        boolean canLeave = (roster.isLeaving(self.id()) || cannotVote()) && othersSuffice();
+        boolean othersAreBetter = (full || cannotVote()) && otherMembers().allMatch(other -> other.failure().isEmpty());
+        boolean canLeave = (roster.isLeaving(self.id()) || othersAreBetter) && othersSuffice();
         if (roster.hasFailover() && (stopping || canLeave)) {
             return state.checkpointed
                     ? enter(ServerPhase.STOPPING, new FailoverStep.StopPrimary())
@@ -396,7 +421,7 @@ public final class Failover {
         }
         return !stuck && state.phase == ServerPhase.FENCED && isPartOfLogOf(primary.get())
                 ? enter(ServerPhase.FOLLOWING, follow)
-                : enter(ServerPhase.COPYING, new FailoverStep.Copy());
+                : enter(ServerPhase.COPYING, new FailoverStep.Copy(othersSuffice()));
     }
 
     /** A former primary usually has commits that no standby received. PostgreSQL cannot take them back. */

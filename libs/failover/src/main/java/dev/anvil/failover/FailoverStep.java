@@ -8,8 +8,12 @@ public sealed interface FailoverStep {
     /** Runs the server as a standby without a primary, and reads the end of its log. A primary is killed first. */
     record ReadLog() implements FailoverStep {}
 
-    /** Replaces the data by a copy of the primary's. The old data stays until the copy is complete. */
-    record Copy() implements FailoverStep {}
+    /**
+     * Replaces the data by a copy of the primary's. The old data stays until the copy is complete, if there is room.
+     *
+     * @param mayDeleteFirst whether all other members have the catalogue
+     */
+    record Copy(boolean mayDeleteFirst) implements FailoverStep {}
 
     /**
      * Connects the standby to the primary, unless it is connected, and checks whether it makes progress.

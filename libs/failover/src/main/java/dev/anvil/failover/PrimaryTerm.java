@@ -25,6 +25,7 @@ final class PrimaryTerm {
     private final Map<String, Long> currentAt = new TreeMap<>();
 
     private OptionalLong previousEnd = OptionalLong.empty();
+    private boolean hasStandby;
 
     /** The end of the log at the first observation with {@link #barrierVersion} of the roster. */
     private long barrier;
@@ -76,6 +77,7 @@ final class PrimaryTerm {
                         standby -> !flushed.containsKey(standby.getKey()) || now - standby.getValue() > MAX_LAG_MILLIS);
         promises.keySet().removeIf(id -> !roster.isMember(id));
         previousEnd = OptionalLong.of(endOfLog);
+        hasStandby = !flushed.isEmpty();
     }
 
     /** Returns whether a member has everything that the primary had at its promotion. */
@@ -86,6 +88,11 @@ final class PrimaryTerm {
     /** Returns whether a member that counts in this roster has all commits that were acknowledged before it. */
     boolean hasPassedBarrier(Roster roster) {
         return confirmedVersion == roster.version();
+    }
+
+    /** Returns whether any standby receives the log, however far it is behind. */
+    boolean hasStandby() {
+        return hasStandby;
     }
 
     boolean hasLease(Roster roster) {

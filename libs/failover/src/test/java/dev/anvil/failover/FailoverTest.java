@@ -177,6 +177,29 @@ class FailoverTest {
     }
 
     @Test
+    void aPrimaryWithAFullDiskHandsOverUnlessOthersAreFullToo() {
+        start("a", "a");
+        cluster.primary().failover.setFull(true);
+        awaitSuccessorOf(cluster.primary());
+        cluster.runUntil(cluster::isHealthy, MINUTE);
+        Roster afterwards = cluster.roster();
+
+        cluster.nodes.forEach(node -> node.failover.setFull(true));
+        cluster.run(MINUTE);
+
+        assertThat(cluster.roster()).isEqualTo(afterwards);
+    }
+
+    @Test
+    void aPrimaryThatAnswersButCannotReplicateResigns() {
+        start("a", "a");
+
+        cluster.nodes.forEach(node -> cluster.cut.add(new Link(node, cluster.primary(), true)));
+
+        awaitSuccessorOf(cluster.primary());
+    }
+
+    @Test
     void membersMoveToNewZones() {
         start("a", "a");
 

@@ -249,6 +249,7 @@ final class SimulatedMembers {
             }
             if (now >= nextCall || failover.isInAHurry()) {
                 nextCall = now + 500;
+                failover.checkPrimary();
                 failover.nodesToCall().forEach(member -> call(at(member)));
                 if (failover.route().isEmpty() && !failover.roster().lists(self.id())) {
                     call(members().getFirst());
@@ -309,7 +310,11 @@ final class SimulatedMembers {
         /** A commit waits for one standby here, which is all that a failover may rely on. */
         private void replicate(Roster roster) {
             Node primary = at(roster.primary().orElseThrow());
-            if (!isConnectedTo(primary, roster.term().number()) || random.nextInt(3) == 0) {
+            if (!isConnectedTo(primary, roster.term().number())) {
+                primary.flushed.remove(self.id());
+                return;
+            }
+            if (random.nextInt(3) == 0) {
                 return;
             }
             if (log.size() > primary.log.size() || !log.getLast().equals(primary.log.get(log.size() - 1))) {

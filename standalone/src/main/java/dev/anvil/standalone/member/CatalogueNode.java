@@ -125,6 +125,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
 
     private Duration takeStep() throws InterruptedException {
         Failover current = failover;
+        current.setFull(server.isFull());
         Optional<FailoverStep> step = current.nextStep();
         if (step.isEmpty()) {
             return interval();
@@ -159,9 +160,9 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 acceptSessions();
                 current.logRead(server.readLog());
             }
-            case FailoverStep.Copy _ -> {
+            case FailoverStep.Copy(boolean mayDeleteFirst) -> {
                 LOG.info("Copying the catalogue from its primary");
-                server.copy(upstream.port());
+                server.copy(upstream.port(), mayDeleteFirst);
                 current.copied();
             }
             case FailoverStep.Follow(boolean confirms) ->
@@ -255,6 +256,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
 
     private Duration callNodes() {
         Failover current = failover;
+        current.checkPrimary();
         connections.check();
         Stream<String> addresses = current.nodesToCall().stream().map(CatalogueMember::address);
         // All members that this node knows may have been replaced while it was stopped.

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.member;
 
+import java.nio.file.FileStore;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.FailoverStep;
 import dev.anvil.failover.LogPosition;
@@ -36,6 +37,7 @@ final class MemberServer {
     private static final Duration REPLAY_TIMEOUT = Duration.ofHours(1);
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
+    private static final long HEADROOM_BYTES = 128L << 20;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     /**
@@ -81,6 +83,10 @@ final class MemberServer {
     /** Thread-safe. */
     int port() {
         return address.port();
+    }
+
+    boolean isFull() {
+        return postgres != null && postgres.isFull();
     }
 
     /** Returns empty if this node has no data. */
@@ -129,16 +135,32 @@ final class MemberServer {
     }
 
     /** @param upstreamPort leads to the primary */
-    void copy(int upstreamPort) throws IOException, SQLException, InterruptedException {
+    void copy(int upstreamPort, boolean mayDeleteFirst) throws IOException, SQLException, InterruptedException {
         // The old data must confirm nothing, because its log is not a part of the primary's.
         kill();
         FileSystemUtils.deleteRecursively(folder.unfinished());
+        LocalServer primary = new LocalServer(upstreamPort, password);
+        requireRoom(primary, mayDeleteFirst);
         try {
             FileSystemDriveDirectory.createFolder(folder.unfinished());
-            BaseBackup.copy(new LocalServer(upstreamPort, password), folder.unfinished());
+            BaseBackup.copy(primary, folder.unfinished());
             tools.finishData();
         } finally {
             FileSystemUtils.deleteRecursively(folder.unfinished());
+        }
+    }
+
+    private void requireRoom(LocalServer primary, boolean mayDeleteData) throws IOException, SQLException {
+        long needed;
+        try (MemberSession onPrimary = new MemberSession(primary)) {
+            needed = onPrimary.databaseBytes() + HEADROOM_BYTES;
+        }
+        FileStore disk = Files.getFileStore(folder.root());
+        if (mayDeleteData && disk.getUsableSpace() < needed) {
+            tools.deleteData();
+        }
+        if (disk.getUsableSpace() < needed) {
+            throw new IOException("the disk of its data folder has no room for a copy of the catalogue");
         }
     }
 
@@ -147,7 +169,7 @@ final class MemberServer {
             throws IOException, SQLException, InterruptedException {
         configure(ofStandby(DISCONNECTED
                 + """
-                primary_conninfo = 'host=%s port=%d user=%s sslmode=disable application_name=%s'
+                primary_conninfo = 'host=%s port=%d user=%s sslmode=disable require_auth=scram-sha-256 application_name=%s'
                 primary_slot_name = '%s'
                 wal_retrieve_retry_interval = 200ms
                 """.formatted(

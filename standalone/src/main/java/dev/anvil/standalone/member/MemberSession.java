@@ -65,7 +65,7 @@ final class MemberSession implements AutoCloseable {
         jdbc.sql("""
                 select slot_name, flush_lsn - '0/0'
                 from pg_stat_replication join pg_replication_slots on active_pid = pid
-                where starts_with(slot_name, ?) and state = 'streaming' and flush_lsn is not null""").param(SLOT_PREFIX).query(row -> {
+                where starts_with(slot_name, ?) and flush_lsn is not null""").param(SLOT_PREFIX).query(row -> {
             flushed.put(row.getString(1).substring(SLOT_PREFIX.length()), row.getLong(2));
         });
         return flushed;
@@ -82,6 +82,10 @@ final class MemberSession implements AutoCloseable {
                 select pg_create_physical_replication_slot(wanted, true) from unnest(string_to_array(?, ',')) wanted
                 where wanted not in (select slot_name from pg_replication_slots)""", slots);
     }
+
+    long databaseBytes() {
+return jdbc.sql("select sum(pg_database_size(oid))::bigint from pg_database").query(Long.class).single();
+}
 
     String synchronousNames() {
         return jdbc.sql("show synchronous_standby_names").query(String.class).single();

@@ -49,6 +49,10 @@ public final class MemberPostgres {
         settings.setStandbys(standbys);
     }
 
+    public boolean isFull() {
+        return settings.isFull();
+    }
+
     /** Does not touch the disk, which may hang. */
     public void kill() {
         PostgresTools.kill(process);

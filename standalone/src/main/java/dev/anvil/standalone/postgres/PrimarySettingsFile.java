@@ -14,7 +14,7 @@ final class PrimarySettingsFile {
     private final PostgresTools tools;
     private final int port;
     private final DiskSpaceReserveFile reserve;
-    private boolean full;
+    private volatile boolean full;
     private StandbySettings standbys;
 
     PrimarySettingsFile(
@@ -24,6 +24,10 @@ final class PrimarySettingsFile {
         this.reserve = reserve;
         this.full = full;
         this.standbys = standbys;
+    }
+
+    boolean isFull() {
+        return full;
     }
 
     synchronized void setFull(boolean nowFull) throws IOException, InterruptedException {

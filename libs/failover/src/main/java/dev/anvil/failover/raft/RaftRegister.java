@@ -1,5 +1,7 @@
 package dev.anvil.failover.raft;
 
+import org.jspecify.annotations.Nullable;
+import org.apache.ratis.server.raftlog.RaftLog;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Roster;
 import dev.anvil.failover.raft.RaftNetwork.Kind;
@@ -59,6 +61,10 @@ public final class RaftRegister implements Closeable {
     private final ClientId client = ClientId.randomId();
     private final AtomicInteger attempts = new AtomicInteger();
 
+    // An entry that was not durable yet, and when that was first seen. Guarded by this.
+    private long awaitedIndex = RaftLog.INVALID_LOG_INDEX;
+    private long awaitedSinceNanos;
+
     /**
      * @param self the id of a member of the roster
      * @param accepted receives each roster that Raft has accepted, after a restart also the earlier ones
@@ -75,7 +81,7 @@ public final class RaftRegister implements Closeable {
                 // A later member waits until the leader adds it.
                 .setGroup(RaftGroup.valueOf(group, peers(founders.contains(self) ? founders : List.of())))
                 .setProperties(properties(folder))
-                .setParameters(RaftTransport.parameters(network))
+                .setParameters(RaftTransport.parameters(this::callUnlessBroken))
                 .setStateMachine(register)
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .build();
@@ -113,10 +119,31 @@ public final class RaftRegister implements Closeable {
         return ids.stream().map(id -> RaftPeer.newBuilder().setId(id).build()).toList();
     }
 
-    /** Ratis closes itself when its disk fails, and after a long pause of the process. */
+    /**
+     * A leader whose disk has failed or hangs commits nothing, but Ratis lets it send heartbeats. Its silence makes the
+     * others elect a new one.
+     */
+    private byte[] callUnlessBroken(String recipient, Kind kind, byte[] message) throws IOException {
+        if (register.logFailed || logHangs()) {
+            throw new IOException("this member cannot write its log of Raft");
+        }
+        return network.call(recipient, kind, message);
+    }
+
+    private synchronized boolean logHangs() throws IOException {
+        RaftLog log = server.getDivision(group).getRaftLog();
+        long now = System.nanoTime();
+        if (log.getFlushIndex() >= awaitedIndex) {
+            awaitedIndex = log.getNextIndex() - 1;
+            awaitedSinceNanos = now;
+        }
+        return now - awaitedSinceNanos > TimeUnit.SECONDS.toNanos(PROPOSAL_TIMEOUT_SECONDS);
+    }
+
+    /** Ratis closes itself after a long pause of the process, and never writes to a log again that has failed. */
     public boolean isAlive() {
         try {
-            return server.getDivision(group).getInfo().isAlive();
+            return !register.logFailed && server.getDivision(group).getInfo().isAlive();
         } catch (IOException _) {
             return false;
         }
@@ -216,6 +243,7 @@ public final class RaftRegister implements Closeable {
     private static final class Register extends BaseStateMachine {
         private final Consumer<Roster> accepted;
         private volatile Optional<Roster> value = Optional.empty();
+        private volatile boolean logFailed;
 
         Register(Consumer<Roster> accepted) {
             this.accepted = accepted;
@@ -224,6 +252,11 @@ public final class RaftRegister implements Closeable {
         /** A proposal is the successor of an accepted roster, so it cannot skip a version. */
         boolean wouldAccept(Roster proposal) {
             return proposal.version() > value.map(Roster::version).orElse(0L);
+        }
+
+        @Override
+        public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+            logFailed = true;
         }
 
         @Override
