@@ -203,10 +203,10 @@ final class InProgressBlobWrite implements AutoCloseable {
         if (context.isDown(drive, silence)) {
             return true;
         }
-        // While no drive has answered, all may be overloaded, and another attempt would make that worse.
-        boolean allAreSilent = sent && sealed == 0;
+        // While so few drives have answered, all may be overloaded, and another attempt would make that worse.
+        boolean mostAreSilent = sent && sealed < scheme.data() && 2 * sealed < slots.size();
         int neededHolders = repeatable || length == 0 ? 0 : scheme.data();
-        return !allAreSilent && supervisor.givesUp(drive, silence, remaining().drives(), neededHolders);
+        return !mostAreSilent && supervisor.givesUp(drive, silence, remaining().drives(), neededHolders);
     }
 
     private void forEachSlot(Consumer<SlotWrite> step) {

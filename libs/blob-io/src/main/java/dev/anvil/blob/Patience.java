@@ -36,7 +36,7 @@ public final class Patience {
         intervals = answer == awaited ? intervals + 1 : 1;
         awaited = answer;
         Duration silence = INTERVAL.multipliedBy(intervals);
-        if (!answer.isDone() && givesUpAfter.test(silence)) {
+        if (givesUpAfter.test(silence) && !answer.isDone()) {
             exhausted = true;
             throw new ShardException(ShardFailure.UNREACHABLE, "no response for " + silence.toMillis() + " ms");
         }

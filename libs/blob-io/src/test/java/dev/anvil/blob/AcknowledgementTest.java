@@ -13,6 +13,7 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.ShardId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -90,6 +91,33 @@ final class AcknowledgementTest extends OnFakeDrives {
 
         drives.answerAtOnce();
         assertThat(put(LARGE).shards()).hasSize(6);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {ONE_STRIPE, LARGE})
+    void putIsNotWrittenAgainWhileMostOfItsDrivesAreLate(int length) throws Exception {
+        blobs = givingUpAfter(Patience.INTERVAL);
+        addNodes(6);
+        all.subList(1, 6).forEach(id -> drives.get(id).trouble = Trouble.SILENT);
+
+        BlobLayout blob = putThatWaits(length);
+
+        assertThat(blob.shards()).hasSize(6);
+        assertThat(blob.shards().values()).anyMatch(first -> first.shard().equals(ShardId.of(blob.blob(), 0)));
+    }
+
+    @Test
+    void blobSurvivesTwoDisksWheneverFourAreWorking() throws IOException {
+        for (int count = 4; count <= 14; count++) {
+            for (int working = 4; working <= count; working++) {
+                addNodes(count);
+                all.subList(working, count).forEach(id -> drives.get(id).trouble = Trouble.DEAD);
+
+                assertThat(spareShards(put(LARGE)))
+                        .as("%s of %s", working, count)
+                        .isGreaterThanOrEqualTo(2);
+            }
+        }
     }
 
     @ParameterizedTest

@@ -37,7 +37,7 @@ public record RedundancyScheme(int data, int parity) {
 
     /**
      * Returns the scheme for a write while only {@code drives} drives accept new shards. This is a narrower scheme if
-     * it tolerates as many losses, or if this one cannot be written and the narrower one tolerates at least one loss.
+     * it tolerates as many losses, or at least one and more than this one would with these drives.
      * Otherwise it is this one, whose missing shards are added later.
      */
     public RedundancyScheme forAvailableDrives(int drives) {
@@ -46,7 +46,7 @@ public record RedundancyScheme(int data, int parity) {
         }
         RedundancyScheme narrower = forDrives(drives);
         boolean isAsSafe = narrower.parity >= parity;
-        boolean isNecessary = drives < writeQuorum() && narrower.parity >= 1;
+        boolean isNecessary = (drives < writeQuorum() || drives - data < narrower.parity) && narrower.parity >= 1;
         return isAsSafe || isNecessary ? narrower : this;
     }
 

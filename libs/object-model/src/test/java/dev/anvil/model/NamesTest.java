@@ -90,7 +90,8 @@ class NamesTest {
         assertThat(wide.forAvailableDrives(11))
                 .as("a quorum of the wide scheme is safer")
                 .isEqualTo(wide);
-        assertThat(wide.forAvailableDrives(9)).isEqualTo(wide);
+        assertThat(wide.forAvailableDrives(10)).isEqualTo(wide);
+        assertThat(wide.forAvailableDrives(9)).hasToString("4+2");
         assertThat(wide.forAvailableDrives(8)).hasToString("4+2");
         assertThat(usual.asCopies().forAvailableDrives(4)).isEqualTo(usual.asCopies());
     }
