@@ -33,7 +33,7 @@ public final class Patience {
      * @throws ShardException if the writer gives up
      */
     public void waitedFor(CompletableFuture<?> answer) {
-        intervals = answer == awaited ? intervals + 1 : 1;
+        intervals = answer.equals(awaited) ? intervals + 1 : 1;
         awaited = answer;
         Duration silence = INTERVAL.multipliedBy(intervals);
         if (givesUpAfter.test(silence) && !answer.isDone()) {
