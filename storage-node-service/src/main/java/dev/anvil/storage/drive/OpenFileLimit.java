@@ -10,6 +10,7 @@ import java.lang.management.ManagementFactory;
  */
 final class OpenFileLimit {
     private static final long SEGMENTS_PER_DRIVE = 1 << 15;
+    private static final long MAX_SEGMENT_BYTES = 256 << 20;
 
     private OpenFileLimit() {}
 
@@ -20,11 +21,12 @@ final class OpenFileLimit {
                 : Long.MAX_VALUE;
     }
 
-    /** Large drives get larger segments, up to the size of the reserve, into which compaction copies a segment. */
+    /** Large drives get larger segments. */
     static long segmentBytesFor(long driveBytes) {
-        DriveSettings usual = DriveSettings.DEFAULTS;
         return Math.clamp(
-                Long.highestOneBit(driveBytes / SEGMENTS_PER_DRIVE), usual.segmentBytes(), usual.reserveBytes());
+                Long.highestOneBit(driveBytes / SEGMENTS_PER_DRIVE),
+                DriveSettings.DEFAULTS.segmentBytes(),
+                MAX_SEGMENT_BYTES);
     }
 
     /** Returns whether full drives would need more than half of the files; the rest is for connections. */

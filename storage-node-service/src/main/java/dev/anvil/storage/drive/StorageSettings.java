@@ -113,12 +113,17 @@ public record StorageSettings(
 
     DriveSettings engine(long driveBytes) {
         DriveSettings defaults = DriveSettings.DEFAULTS;
+        long segmentBytes = segmentSize == null ? OpenFileLimit.segmentBytesFor(driveBytes) : segmentSize.toBytes();
+        // On a full drive, compaction must be able to copy a whole segment into its part of the reserve.
+        long reserveBytes = segmentBytes > defaults.segmentBytes()
+                ? Math.max(reserve.toBytes(), 2 * segmentBytes)
+                : reserve.toBytes();
         try {
             return new DriveSettings(
-                    segmentSize == null ? OpenFileLimit.segmentBytesFor(driveBytes) : segmentSize.toBytes(),
+                    segmentBytes,
                     defaults.zeroAheadBytes(),
                     defaults.syncEveryBytes(),
-                    reserve.toBytes(),
+                    reserveBytes,
                     defaults.maxOpenShards(),
                     openShardLimit,
                     defaults.compactAtDeadRatio(),

@@ -2,7 +2,11 @@ package dev.anvil.storage.drive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.storage.engine.DriveSettings;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 class OpenFileLimitTest {
     private static final long SEGMENT = 64L << 20;
@@ -20,6 +24,18 @@ class OpenFileLimitTest {
         assertThat(OpenFileLimit.isTooLow(1 << 20, 6 * drive / OpenFileLimit.segmentBytesFor(drive)))
                 .isFalse();
         assertThat(OpenFileLimit.segmentBytesFor(drive / 10)).isEqualTo(SEGMENT);
+    }
+
+    @Test
+    void largerSegmentsFitIntoThePartOfTheReserveThatCompactionUses() {
+        StorageSettings settings = new Binder(
+                        new MapConfigurationPropertySource(Map.of("storage.drives-root", "drives")))
+                .bindOrCreate("storage", StorageSettings.class);
+
+        for (long terabytes = 1; terabytes <= 32; terabytes *= 2) {
+            DriveSettings engine = settings.engine(terabytes << 40);
+            assertThat(engine.segmentBytes()).isLessThan(engine.reserveBytes() * 3 / 4);
+        }
     }
 
     @Test
