@@ -33,10 +33,10 @@ public final class Patience {
      * @throws ShardException if the writer gives up
      */
     public void waitedFor(CompletableFuture<?> answer) {
-        intervals = answer == awaited ? intervals + 1 : 1;
+        intervals = answer.equals(awaited) ? intervals + 1 : 1;
         awaited = answer;
         Duration silence = INTERVAL.multipliedBy(intervals);
-        if (!answer.isDone() && givesUpAfter.test(silence)) {
+        if (givesUpAfter.test(silence) && !answer.isDone()) {
             exhausted = true;
             throw new ShardException(ShardFailure.UNREACHABLE, "no response for " + silence.toMillis() + " ms");
         }
