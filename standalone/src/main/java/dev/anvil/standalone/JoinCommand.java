@@ -1,5 +1,8 @@
 package dev.anvil.standalone;
 
+import dev.anvil.cli.output.HumanReadableText;
+import dev.anvil.model.redundancy.CatalogueServer;
+import dev.anvil.cli.output.RedundancyFormatter;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.DataFolderOwner;
@@ -126,6 +129,11 @@ final class JoinCommand implements Callable<Integer> {
             }
             System.out.println("This machine has joined the cluster, which now has " + nodes.size()
                     + " nodes. Rebalancing of existing objects begins in a minute.");
+            for (CatalogueServer catalogue : server.administration().redundancy().catalogue()) {
+                if (!catalogue.isExternal()) {
+                    System.out.println(HumanReadableText.escapedLines(RedundancyFormatter.afterJoin(catalogue, nodes.size())));
+                }
+            }
         }
     }
 }

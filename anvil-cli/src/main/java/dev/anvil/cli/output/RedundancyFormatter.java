@@ -38,14 +38,27 @@ public final class RedundancyFormatter {
                 + (free == null ? "" : ", " + new HumanReadableBytes(free) + " free") + ", " + server.copies();
     }
 
+    /** Tells the operator who has added a node what the included catalogue survives with this many nodes. */
+    public static String afterJoin(CatalogueServer server, int nodes) {
+        if (server.hasFailover()) {
+            return "Three nodes have the catalogue, and elect its primary. Any one machine may fail as soon as"
+                    + " `anvil status` says \"or 1 node\"; existing objects may have to be rebalanced first.";
+        }
+        return "Only " + server.host() + " has the catalogue, and no node serves requests while it is down. "
+                + (nodes <= 2
+                        ? "Two nodes do not survive the loss of a machine: add a third with `anvil join`."
+                        : "`anvil status` shows when two other nodes with drives and the role metadata have copied it.");
+    }
+
     private static String repair(RedundancyReport.Repair repair) {
         return 100 * repair.repaired() / repair.total() + " % of " + HumanReadableText.count(repair.total(), "object")
                 + (repair.timeLeft().isZero() ? "" : ", done in about " + HumanReadableText.about(repair.timeLeft()));
     }
 
-    private static String standby(CatalogueServer.Standby standby) {
+    public static String standby(CatalogueServer.Standby standby) {
         Long lag = standby.lagBytes();
         return standby.place() + ": " + standby.state() + (lag == null ? "" : ", lag " + new HumanReadableBytes(lag))
++ (standby.note().isEmpty() ? "" : "; " + standby.note())
                 + (standby.state() == CatalogueServer.Standby.State.CONNECTED
                         ? " (grant pg_monitor to see its state and lag)"
                         : "");

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.redundancy;
 
+import java.util.stream.Collectors;
+import java.util.Comparator;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.DriveTopology.Member;
 import dev.anvil.model.NodeId;
@@ -21,6 +23,7 @@ import java.util.Set;
  * @param disks the number of disks with drives that can be read
  * @param writableNodes the number of nodes that take new shards
  * @param failedFolders the folders in which no node has a drive that works
+ * @param zones the zone of each node, by its address
  */
 record DriveInventory(
         int total,
@@ -29,7 +32,7 @@ record DriveInventory(
         int nodes,
         int writableNodes,
         RedundancyScheme scheme,
-        Set<String> failedFolders) {
+        Set<String> failedFolders, Map<String, String> zones) {
     static DriveInventory of(ClusterView view) {
         int listed = 0;
         Map<NodeId, Integer> drivesPerNode = new HashMap<>();
@@ -59,7 +62,18 @@ record DriveInventory(
                         .distinct()
                         .count(),
                 RedundancyScheme.forDrives(Math.max(1, listed)).forNodes(drivesPerNode.values()),
-                failed.keySet());
+                failed.keySet(), zones(view));
+    }
+
+    /** If a new node has the address of a former one, the healthier of the two counts. */
+    private static Map<String, String> zones(ClusterView view) {
+        return view.nodes(NodeRole.STORAGE).stream()
+                .sorted(Comparator.comparing(NodeView::state))
+                .collect(Collectors.toMap(node -> node.address().toString(), NodeView::zone, (healthier, _) -> healthier));
+    }
+
+    boolean areInDifferentZones(List<String> addresses) {
+        return addresses.stream().filter(zones::containsKey).map(zones::get).distinct().count() == addresses.size();
     }
 
     boolean areOnOneDisk() {

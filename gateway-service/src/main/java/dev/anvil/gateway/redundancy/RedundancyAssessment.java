@@ -29,6 +29,9 @@ final class RedundancyAssessment {
     /** With fewer nodes, one of them has more shards of an object than 4+2 or 8+4 can spare. */
     private static final int NODES_TO_SURVIVE_ONE = 3;
 
+    /** Well above the error of the measurement. */
+    private static final long MAX_CLOCK_DIFFERENCE_SECONDS = 10;
+
     private final DriveInventory drives;
     private final BlobRedundancy blobs;
     private final List<CatalogueServer> servers;
@@ -44,7 +47,7 @@ final class RedundancyAssessment {
                 .toList();
         this.backup = catalogue.backup();
         this.objects = blobs.survives().isReadable() ? blobs.survives() : Tolerance.NONE;
-        this.store = servers.stream().map(RedundancyAssessment::toleranceOf).reduce(objects, Tolerance::min);
+        this.store = servers.stream().map(this::toleranceOf).reduce(objects, Tolerance::min);
     }
 
     RedundancyReport report() {
@@ -87,14 +90,29 @@ final class RedundancyAssessment {
 
     /**
      * A commit is on the primary and on the quorum, and in the worst case the standbys beside the primary were the
-     * first to confirm it. PostgreSQL does not tell the zones of its servers.
+     * first to confirm it. The zones of an external server are unknown.
      */
-    private static Tolerance toleranceOf(CatalogueServer server) {
+    private Tolerance toleranceOf(CatalogueServer server) {
         int copies = Math.min(server.quorum(), server.synchronousStandbys() - server.unverifiedStandbys());
+        if (server.hasFailover()) {
+            // One member that is left may have every commit, but it cannot win an election.
+            int nodes = server.survivesLossOfANode() ? 1 : 0;
+            return new Tolerance(copies, nodes, drives.areInDifferentZones(addressesOfVoters(server)) ? nodes : 0);
+        }
         int local = (int) server.standbys().stream()
                 .filter(standby -> standby.confirmsCommits() && standby.sameMachine())
                 .count();
         return new Tolerance(copies, Math.max(0, copies - local), 0);
+    }
+
+    private static List<String> addressesOfVoters(CatalogueServer server) {
+        List<String> addresses = new ArrayList<>(List.of(server.address()));
+        for (Standby standby : server.standbys()) {
+            if (standby.member() != null && standby.hasRole(Standby.Role.VOTER)) {
+                addresses.add(standby.member().address());
+            }
+        }
+        return addresses;
     }
 
     private State state() {
@@ -109,7 +127,11 @@ final class RedundancyAssessment {
 
     /** An external server that waits for no standby has not lost one. */
     private static boolean lacksStandbys(CatalogueServer server) {
-        return server.missingStandbys() > 0 && (!server.isExternal() || server.quorum() > 0);
+        return lacksMembers(server) || (server.missingStandbys() > 0 && (!server.isExternal() || server.quorum() > 0));
+    }
+
+    private static boolean lacksMembers(CatalogueServer server) {
+        return server.hasFailover() && !server.survivesLossOfANode();
     }
 
     private String summary() {
@@ -152,6 +174,9 @@ final class RedundancyAssessment {
 
     /** Returns why the server survives less than the objects do, or than several nodes suggest. */
     private Optional<String> limitOf(CatalogueServer server) {
+        if (lacksMembers(server)) {
+            return Optional.of(noFailover(server));
+        }
         Tolerance own = toleranceOf(server);
         boolean limitsDisks = own.disks() < objects.disks();
         if (limitsDisks && (own.disks() == 0 || own.disks() < server.quorum())) {
@@ -159,6 +184,12 @@ final class RedundancyAssessment {
         }
         if (isOnOneOfSeveralNodes(server)) {
             return Optional.of(onlyCatalogue(server));
+        }
+        if (server.hasFailover() && own.zones() == 0 && objects.zones() > 0) {
+            return Optional.of("The objects survive " + count(objects.zones(), "zone") + ", but members of the catalogue share a zone");
+        }
+        if (server.hasFailover() && own.nodes() < objects.nodes()) {
+            return Optional.of("The objects survive " + count(objects.nodes(), "node") + ", but the catalogue needs two of its three members");
         }
         if (limitsDisks || own.nodes() < objects.nodes()) {
             return Optional.of("The objects survive " + count(objects.disks(), "disk")
@@ -172,7 +203,7 @@ final class RedundancyAssessment {
 
     private boolean isOnOneOfSeveralNodes(CatalogueServer server) {
         Tolerance own = toleranceOf(server);
-        return drives.nodes() > 1 && own.nodes() == 0 && (!server.isExternal() || own.disks() > 0);
+        return !server.hasFailover() && drives.nodes() > 1 && own.nodes() == 0 && (!server.isExternal() || own.disks() > 0);
     }
 
     private Optional<String> limitOfObjects() {
@@ -297,7 +328,9 @@ final class RedundancyAssessment {
     }
 
     private void addCatalogue(CatalogueServer server, List<Finding> findings) {
-        if (server.synchronousStandbys() < server.quorum()) {
+        if (server.hasFailover()) {
+            addMembers(server, findings);
+        } else if (server.synchronousStandbys() < server.quorum()) {
             findings.add(new Finding(
                     Severity.BAD,
                     copiesOf(server),
@@ -328,9 +361,45 @@ final class RedundancyAssessment {
             findings.add(new Finding(
                     Severity.WARN,
                     onlyCatalogue(server),
-                    "No node serves requests while that machine is down, and all objects are lost with its disks."
-                            + " Use a PostgreSQL with a synchronous standby on another machine, and keep backups."));
+                    "No node serves requests while that machine is down, and all objects are lost with its disks. "
+                            + adviceForOneMachine(server)));
         }
+    }
+
+    private String adviceForOneMachine(CatalogueServer server) {
+        if (server.isExternal()) {
+            return "Give it a synchronous standby on another machine, and keep backups.";
+        }
+        if (drives.nodes() >= NODES_TO_SURVIVE_ONE) {
+            return "Anvil copies the catalogue to two other nodes when three nodes with drives, --network and the role"
+                    + " metadata are up. If this lasts, their anvil.log has the reason.";
+        }
+        return (objects.nodes() > 0 ? "The other node may fail." : "Objects need the other node too.")
+                + " Add a third node with `anvil join`, so that any one may fail.";
+    }
+
+    private static void addMembers(CatalogueServer server, List<Finding> findings) {
+        if (lacksMembers(server)) {
+            String reasons = server.unreadyMembers().stream()
+                    .map(member -> member.place() + ": " + (member.note().isEmpty() ? "it is catching up" : member.note()) + ". ")
+                    .collect(Collectors.joining());
+            findings.add(new Finding(
+                    Severity.WARN,
+                    noFailover(server),
+                    reasons + "Do not stop another member. If a machine is lost, add one with `anvil join`."));
+        }
+        if (server.clockDifferenceSeconds() > MAX_CLOCK_DIFFERENCE_SECONDS) {
+            findings.add(new Finding(
+                    Severity.WARN,
+                    "The clocks of the catalogue's members differ by " + count(server.clockDifferenceSeconds(), "second"),
+                    "The history and retention periods use the clock of the primary, so a failover would shift them."
+                            + " Use NTP on all machines."));
+        }
+    }
+
+    private static String noFailover(CatalogueServer server) {
+        return "The catalogue cannot fail over without "
+                + server.unreadyMembers().stream().map(Standby::name).collect(Collectors.joining(" and "));
     }
 
     private static String copiesOf(CatalogueServer server) {

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.redundancy;
 
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.MultiGauge;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -27,11 +29,15 @@ final class RedundancyMeters {
 
     private final RedundancyReporter reporter;
     private final InstantSource clock;
+    private final MultiGauge primary;
     private volatile Optional<RedundancyReport> known = Optional.empty();
 
     RedundancyMeters(RedundancyReporter reporter, InstantSource clock, MeterRegistry registry) {
         this.reporter = reporter;
         this.clock = clock;
+        this.primary = MultiGauge.builder("anvil.catalogue.primary")
+                .description("Is 1 for the host that has the primary")
+                .register(registry);
         register(registry);
     }
 
@@ -47,6 +53,11 @@ final class RedundancyMeters {
         } catch (RuntimeException e) {
             known = Optional.empty();
             throw e;
+        } finally {
+            primary.register(known.stream()
+                    .flatMap(report -> report.catalogue().stream())
+                    .map(server -> MultiGauge.Row.of(Tags.of("host", server.host()), 1))
+                    .toList());
         }
         return known.isPresent() ? INTERVAL : INTERVAL_WHILE_UNKNOWN;
     }
@@ -101,6 +112,8 @@ final class RedundancyMeters {
                                 "anvil.catalogue.lag.bytes",
                                 "The log that the slowest standby has not applied",
                                 RedundancyMeters::lag),
+gauge("anvil.catalogue.clock.difference.seconds", "The largest difference between the clocks of the primary and of a member",
+report -> ofServers(report, CatalogueServer::clockDifferenceSeconds).max().orElse(0)),
                         gauge("anvil.backup.age.seconds", "The age of the last backup", this::backupAge),
                         gauge(
                                 "anvil.backup.failing",

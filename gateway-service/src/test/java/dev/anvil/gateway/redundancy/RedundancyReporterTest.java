@@ -1,5 +1,6 @@
 package dev.anvil.gateway.redundancy;
 
+import dev.anvil.catalogue.peer.CopiesProtoConverter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.redundancy.BlobCount;
@@ -50,7 +51,7 @@ class RedundancyReporterTest {
         if (!catalogueAnswers) {
             throw ServiceFailure.unavailable("no connection", new IOException());
         }
-        return new CatalogueCopies(servers, backup);
+        return CopiesProtoConverter.copies(CopiesProtoConverter.message(new CatalogueCopies(servers, backup)));
     });
 
     @Test
@@ -135,12 +136,82 @@ class RedundancyReporterTest {
     }
 
     @Test
-    void threeNodesWithTheIncludedCatalogueSurviveNoNode() {
+    void threeNodesSurviveNoNodeUntilTheCatalogueIsCopied() {
         useThreeNodes();
         expect(
                 State.COMPLETE,
                 "8+4. Survives the loss of 2 disks. The catalogue and all its copies are on node1.",
                 "WARN The catalogue and all its copies are on node1");
+    }
+
+    @Test
+    void twoNodesAreToldWhatTheyDoNotSurvive() {
+        view = view(2, 6, false, 0);
+        assertThat(reporter.report().warnings().getFirst().text())
+                .contains("No node serves requests while", "need the other node too", "third node with `anvil join`");
+    }
+
+    @Test
+    void threeMembersSurviveOneNodeAlthoughCommitsWaitForTwoCopies() {
+        view = view(6, 2, false, 0);
+        blobs = counted(1, group(500, 4, 2, Condition.COMPLETE));
+        useMembers(2, voter(1), voter(2), member(3, Standby.State.BEHIND, Standby.Role.LEARNER, ""));
+        expect(State.COMPLETE, "8+4. Survives the loss of 2 disks or 1 node."
+                + " The objects survive 2 nodes, but the catalogue needs two of its three members.");
+    }
+
+    @Test
+    void aMemberThatCannotTakeOverIsNamedAndALearnerDoesNotMakeUpForIt() {
+        useThreeNodes();
+        String title = "The catalogue cannot fail over without node2";
+        for (Standby unready : List.of(
+                member(2, Standby.State.BEHIND, Standby.Role.VOTER, ""),
+                member(2, Standby.State.FAILED, Standby.Role.VOTER, "it does not answer"),
+                member(2, Standby.State.SYNCHRONOUS, Standby.Role.VOTER, "its log of Raft is damaged"))) {
+            useMembers(1, voter(1), unready, member(3, Standby.State.ASYNCHRONOUS, Standby.Role.LEARNER, ""));
+            expect(State.DEGRADED, "8+4. Survives the loss of 1 disk. " + title + ".", "WARN " + title);
+            assertThat(reporter.report().warnings().getFirst().explanation()).startsWith("node2 (node2:1): " + unready.note());
+        }
+    }
+
+    @Test
+    void anElectionAmongFourMembersNeedsTheOneThatLeaves() {
+        useThreeNodes();
+        useMembers(2, voter(1), voter(2), member(3, Standby.State.FAILED, Standby.Role.LEAVING, "it does not answer"));
+        String title = "The catalogue cannot fail over without node3";
+        expect(State.DEGRADED, "8+4. Survives the loss of 2 disks. " + title + ".", "WARN " + title);
+    }
+
+    @Test
+    void membersSurviveAZoneOnlyIfEachIsKnownToHaveItsOwn() {
+        view = view(4, 3, false, 0);
+        blobs = counted(1, new Group(new Tolerance(4, 1, 1), Condition.COMPLETE, new BlobCount(1, 1)));
+        useMembers(2, voter(1), voter(2));
+        assertThat(reporter.report().summary()).endsWith("or 1 node or 1 zone");
+        useMembers(2, voter(1), voter(3));
+        assertThat(reporter.report().text()).contains("or 1 node.", "members of the catalogue share a zone");
+        useMembers(2, voter(1), voter(5));
+        assertThat(reporter.report().zones()).isZero();
+    }
+
+    @Test
+    void differentClocksOfMembersAreAWarning() {
+        useThreeNodes();
+        Standby.Member late = new Standby.Member("node2:1", Standby.Role.VOTER, "", 40);
+        useMembers(2, voter(1), new Standby("node2", "", Standby.State.SYNCHRONOUS, 0L, false, late));
+        assertThat(reporter.report().warnings().getFirst().title()).endsWith("differ by 40 seconds");
+    }
+
+    @Test
+    void theMetricsNameOnlyThePresentPrimary() {
+        MeterRegistry registry = new SimpleMeterRegistry();
+        RedundancyMeters meters = new RedundancyMeters(reporter, InstantSource.fixed(Instant.EPOCH), registry);
+        Duration _ = meters.update();
+        useMembers(2, voter(1), voter(2));
+        Duration _ = meters.update();
+        assertThat(registry.get("anvil.catalogue.primary").gauges())
+                .extracting(gauge -> gauge.getId().getTag("host"))
+                .containsExactly("node0");
     }
 
     @Test
@@ -222,6 +293,18 @@ class RedundancyReporterTest {
         blobs = counted(1, group(500, 4, 1, Condition.COMPLETE));
     }
 
+    private void useMembers(int quorum, Standby... members) {
+        servers = List.of(new CatalogueServer(List.of("regional"), "node0", "node0:1", "/postgres", 1, 1L, quorum, 2, List.of(members)));
+    }
+
+    private static Standby voter(int node) {
+        return member(node, Standby.State.SYNCHRONOUS, Standby.Role.VOTER, "");
+    }
+
+    private static Standby member(int node, Standby.State state, Standby.Role role, String failure) {
+        return new Standby("node" + node, "", state, 0L, false, new Standby.Member("node" + node + ":1", role, failure, 0));
+    }
+
     private static Group group(long number, int disks, int nodes, Condition condition) {
         return new Group(new Tolerance(disks, nodes, 0), condition, new BlobCount(number, 10 * number));
     }
@@ -273,7 +356,7 @@ class RedundancyReporterTest {
                     NodeId.create(),
                     NodeRole.STORAGE,
                     new HostPort("node" + node, 1),
-                    "",
+                    "zone" + node % 3,
                     NodeState.UP,
                     Instant.EPOCH,
                     drives,

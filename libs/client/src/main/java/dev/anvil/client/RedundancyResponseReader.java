@@ -1,5 +1,6 @@
 package dev.anvil.client;
 
+import dev.anvil.metadata.v1.MemberDescription;
 import dev.anvil.admin.v1.GetRedundancyResponse;
 import dev.anvil.metadata.v1.BackupDescription;
 import dev.anvil.metadata.v1.ServerDescription;
@@ -75,6 +76,7 @@ final class RedundancyResponseReader {
         return new CatalogueServer(
                 message.getDatabasesList(),
                 message.getHost(),
+message.getAddress(),
                 message.getFolder(),
                 message.getSizeBytes(),
                 message.hasFreeBytes() ? message.getFreeBytes() : null,
@@ -97,7 +99,20 @@ final class RedundancyResponseReader {
                     case STATE_BEHIND, STATE_UNSPECIFIED, UNRECOGNIZED -> Standby.State.BEHIND;
                 },
                 message.hasLagBytes() ? message.getLagBytes() : null,
-                message.getSameMachine());
+                message.getSameMachine(),
+                message.hasMember() ? member(message.getMember()) : null);
+    }
+
+    private static Standby.Member member(MemberDescription message) {
+        return new Standby.Member(
+                message.getAddress(),
+                switch (message.getRole()) {
+                    case ROLE_VOTER -> Standby.Role.VOTER;
+                    case ROLE_LEARNER -> Standby.Role.LEARNER;
+                    case ROLE_LEAVING, ROLE_UNSPECIFIED, UNRECOGNIZED -> Standby.Role.LEAVING;
+                },
+                message.getFailure(),
+                message.getClockDifferenceSeconds());
     }
 
     private static LastBackup backup(BackupDescription message) {

@@ -1,5 +1,7 @@
 package dev.anvil.metadata.database;
 
+import java.util.stream.Stream;
+import java.util.Optional;
 import dev.anvil.catalogue.redundancy.CatalogueCopies;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.CatalogueServer.Standby;
@@ -38,9 +40,11 @@ public final class CatalogueCopiesReader {
             select application_name, state, sync_state in ('sync', 'quorum') as confirms,
                    (greatest(pg_current_wal_flush_lsn(), replay_lsn) - replay_lsn)::bigint as lag,
                    client_port = -1 or client_addr << '127.0.0.0/8' or client_addr in ('::1', inet_server_addr())
-                       as same_machine
-            from pg_stat_replication r
-            where not exists (select from pg_replication_slots where active_pid = r.pid and slot_type = 'logical')
+                       as same_machine,
+                   coalesce(slot_name, '') as slot,
+                   abs(extract(epoch from reply_time - clock_timestamp()))::bigint as clock_difference
+            from pg_stat_replication left join pg_replication_slots on active_pid = pid
+            where slot_type is distinct from 'logical'
             order by application_name, backend_start desc""";
 
     private static final String BACKUP = """
@@ -60,6 +64,9 @@ public final class CatalogueCopiesReader {
             long sizeBytes,
             String location,
             SynchronousStandbyNames standbyNames) {}
+
+    /** @param clockDifferenceSeconds includes the age of the standby's last message, which has the time of its clock */
+    private record Replication(Standby standby, String slot, long clockDifferenceSeconds) {}
 
     CatalogueCopiesReader(Map<Schema, ? extends DataSource> databases) {
         this.databases = new LinkedHashMap<>(databases);
@@ -107,26 +114,29 @@ public final class CatalogueCopiesReader {
                 .toList();
         long size = databases.stream().mapToLong(Database::sizeBytes).sum();
         int quorum = first.standbyNames().quorum();
-        List<Standby> connected = first.jdbc()
+        List<Replication> replications = first.jdbc()
                 .sql(STANDBYS)
-                .query((row, _) -> standby(row, first.standbyNames()))
+                .query((row, _) -> new Replication(standby(row, first.standbyNames()), row.getString("slot"), row.getLong("clock_difference")))
                 .list();
+        List<Standby> connected = replications.stream().map(Replication::standby).toList();
         if (first.location().isEmpty()) {
             return new CatalogueServer(names, first.address(), "", size, null, quorum, Math.max(1, quorum), connected);
         }
         JsonNode location = JSON.readTree(first.location());
+        boolean hasMembers = location.has("members");
+        Stream<Standby> standbys = hasMembers
+                ? location.path("members").valueStream().map(member -> member(member, replications))
+                : location.path("standbys").valueStream().map(standby -> standbyOnDrive(standby, connected));
         return new CatalogueServer(
                 names,
                 location.required("host").asString(),
+hasMembers ? location.required("address").asString() : "",
                 location.required("folder").asString(),
                 size,
                 location.required("freeBytes").asLong(),
                 quorum,
                 location.required("wantedStandbys").asInt(),
-                location.path("standbys")
-                        .valueStream()
-                        .map(standby -> standbyOnDrive(standby, connected))
-                        .toList());
+standbys.toList());
     }
 
     private static Standby standby(ResultSet row, SynchronousStandbyNames synchronous) throws SQLException {
@@ -149,6 +159,34 @@ public final class CatalogueCopiesReader {
                 .findFirst()
                 .map(standby -> new Standby(name, folder, standby.state(), standby.lagBytes(), true))
                 .orElseGet(() -> new Standby(name, folder, Standby.State.FAILED, null, true));
+    }
+
+    /** All members connect from 127.0.0.1 and with the same name, so only the slot tells them apart. */
+    private static Standby member(JsonNode location, List<Replication> replications) {
+        String slot = location.required("slot").asString();
+        String failure = location.required("failure").asString();
+        Optional<Replication> connected = replications.stream().filter(found -> found.slot().equals(slot)).findFirst();
+        // PostgreSQL still lists a standby that hangs as synchronous.
+        Optional<Replication> current = connected.filter(_ -> location.required("current").asBoolean());
+        boolean catchesUp = failure.isEmpty() || location.required("copying").asBoolean();
+        return new Standby(
+                location.required("host").asString(),
+                "",
+                current.map(found -> found.standby().state()).orElse(catchesUp ? Standby.State.BEHIND : Standby.State.FAILED),
+                connected.map(found -> found.standby().lagBytes()).orElse(null),
+                false,
+                new Standby.Member(
+                        location.required("address").asString(),
+                        role(location),
+                        failure,
+                        current.map(Replication::clockDifferenceSeconds).orElse(0L)));
+    }
+
+    private static Standby.Role role(JsonNode member) {
+        if (member.required("learner").asBoolean()) {
+            return Standby.Role.LEARNER;
+        }
+        return member.required("leaving").asBoolean() ? Standby.Role.LEAVING : Standby.Role.VOTER;
     }
 
     private static LastBackup lastBackup(DataSource regional) {

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.member;
 
+import java.util.Set;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Failover;
 import dev.anvil.failover.MemberStatus;
@@ -42,6 +43,7 @@ final class MemberLocation {
                 .put("freeBytes", freeBytes)
                 .put("capacityBytes", store.getTotalSpace())
                 .put("wantedStandbys", Roster.SIZE - 1);
+        Set<String> current = failover.primaryStatus().map(MemberStatus.Primary::current).orElse(Set.of());
         ArrayNode members = location.putArray("members");
         for (CatalogueMember node : roster.listed()) {
             if (!roster.isPrimary(node.id())) {
@@ -52,6 +54,7 @@ final class MemberLocation {
                         .put("address", node.address())
                         .put("learner", !roster.isMember(node.id()))
                         .put("leaving", roster.isLeaving(node.id()))
+.put("current", current.contains(node.id()))
                         .put(
                                 "copying",
                                 status.filter(found -> found.phase() == ServerPhase.COPYING)

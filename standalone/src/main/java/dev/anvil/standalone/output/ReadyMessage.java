@@ -1,5 +1,6 @@
 package dev.anvil.standalone.output;
 
+import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.RedundancyFormatter;
@@ -86,9 +87,10 @@ public record ReadyMessage(
 
     private static String redundancyLines(RedundancyReport report) {
         StringBuilder lines = new StringBuilder(report.text());
-        report.catalogue()
-                .forEach(server ->
-                        lines.append("\n  catalogue               ").append(RedundancyFormatter.server(server)));
+        for (CatalogueServer server : report.catalogue()) {
+            lines.append("\n  catalogue               ").append(RedundancyFormatter.server(server));
+            server.members().forEach(member -> lines.append("\n    copy                  ").append(RedundancyFormatter.standby(member)));
+        }
         if (report.isKnown()) {
             report.warnings()
                     .forEach(finding ->

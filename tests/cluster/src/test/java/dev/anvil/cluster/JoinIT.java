@@ -87,7 +87,7 @@ class JoinIT {
                 assertThat(anvil(machines, 1, "join", invitation.group(1))
                                 .succeeded()
                                 .output())
-                        .contains("uses the database through " + machines.address(0), " ls --data ")
+                        .contains("Only first has the catalogue", "add a third", " ls --data ")
                         .doesNotContain("bucket create");
                 assertThat(anvil(machines, 1, "join", invitation.group(1)).output())
                         .contains("already contains a node");
@@ -110,7 +110,7 @@ class JoinIT {
                         .doesNotContain("--endpoint");
                 Tool.Outcome alone = anvil(machines, 1, "status");
                 assertThat(alone.output())
-                        .contains("refusing requests: the metadata service", "The redundancy is unknown");
+                        .contains("refusing requests: the only node with the catalogue does not answer", "The redundancy is unknown");
                 assertThat(alone.status()).isEqualTo(1);
             } finally {
                 anvil(machines, 1, "down");
@@ -150,7 +150,7 @@ class JoinIT {
                 assertThat(anvil(machines, 1, "join", tokens.getFirst(), "--drives", "2", "--console", "off")
                                 .succeeded()
                                 .output())
-                        .contains("uses the database through");
+                        .contains("uses the included PostgreSQL");
 
                 anvil(machines, 0, "bucket", "create", "shared").succeeded();
                 anvil(machines, 0, "admin", "database", "move", url).succeeded();

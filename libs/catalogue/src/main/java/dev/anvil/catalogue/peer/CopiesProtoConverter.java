@@ -1,5 +1,6 @@
 package dev.anvil.catalogue.peer;
 
+import dev.anvil.metadata.v1.MemberDescription;
 import dev.anvil.catalogue.redundancy.CatalogueCopies;
 import dev.anvil.metadata.v1.BackupDescription;
 import dev.anvil.metadata.v1.CopiesDescription;
@@ -28,6 +29,7 @@ public final class CopiesProtoConverter {
         ServerDescription.Builder message = ServerDescription.newBuilder()
                 .addAllDatabases(server.databases())
                 .setHost(server.host())
+.setAddress(server.address())
                 .setFolder(server.folder())
                 .setSizeBytes(server.sizeBytes())
                 .setQuorum(server.quorum())
@@ -51,7 +53,21 @@ public final class CopiesProtoConverter {
                         })
                 .setSameMachine(standby.sameMachine());
         Optional.ofNullable(standby.lagBytes()).ifPresent(message::setLagBytes);
+Optional.ofNullable(standby.member()).ifPresent(member -> message.setMember(message(member)));
         return message.build();
+    }
+
+    private static MemberDescription message(Standby.Member member) {
+        return MemberDescription.newBuilder()
+                .setAddress(member.address())
+                .setRole(switch (member.role()) {
+                    case VOTER -> MemberDescription.Role.ROLE_VOTER;
+                    case LEARNER -> MemberDescription.Role.ROLE_LEARNER;
+                    case LEAVING -> MemberDescription.Role.ROLE_LEAVING;
+                })
+                .setFailure(member.failure())
+                .setClockDifferenceSeconds(member.clockDifferenceSeconds())
+                .build();
     }
 
     private static BackupDescription message(LastBackup backup) {
@@ -75,6 +91,7 @@ public final class CopiesProtoConverter {
         return new CatalogueServer(
                 message.getDatabasesList(),
                 message.getHost(),
+message.getAddress(),
                 message.getFolder(),
                 message.getSizeBytes(),
                 message.hasFreeBytes() ? message.getFreeBytes() : null,
@@ -97,7 +114,20 @@ public final class CopiesProtoConverter {
                     case STATE_BEHIND, STATE_UNSPECIFIED, UNRECOGNIZED -> Standby.State.BEHIND;
                 },
                 message.hasLagBytes() ? message.getLagBytes() : null,
-                message.getSameMachine());
+                message.getSameMachine(),
+                message.hasMember() ? member(message.getMember()) : null);
+    }
+
+    private static Standby.Member member(MemberDescription message) {
+        return new Standby.Member(
+                message.getAddress(),
+                switch (message.getRole()) {
+                    case ROLE_VOTER -> Standby.Role.VOTER;
+                    case ROLE_LEARNER -> Standby.Role.LEARNER;
+                    case ROLE_LEAVING, ROLE_UNSPECIFIED, UNRECOGNIZED -> Standby.Role.LEAVING;
+                },
+                message.getFailure(),
+                message.getClockDifferenceSeconds());
     }
 
     private static LastBackup backup(BackupDescription message) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param databases {@code regional}, {@code global}, or both
  * @param host the name of the node that runs the included server, or the address of an external one
+ * @param address at which other nodes reach the primary, if they can elect another one; otherwise empty
  * @param folder empty for an external server
  * @param freeBytes the free space of its file system; null for an external server
  * @param quorum the number of standbys for which a commit waits
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record CatalogueServer(
         List<String> databases,
         String host,
+        String address,
         String folder,
         long sizeBytes,
         @Nullable Long freeBytes,
@@ -26,16 +28,35 @@ public record CatalogueServer(
     /**
      * A copy of the server.
      *
-     * @param folder empty for the standby of an external server
+     * @param folder empty unless it is on a drive
      * @param lagBytes how much of the log it has not applied yet; null if that is not known
      * @param sameMachine whether it is known to run on the machine of the primary
+     * @param member null unless another node runs it, whose name it then has
      */
     public record Standby(
             String name,
             String folder,
             State state,
             @Nullable Long lagBytes,
-            boolean sameMachine) {
+            boolean sameMachine,
+            @Nullable Member member) {
+        /**
+         * The node of a standby.
+         *
+         * @param failure why it cannot do its part, or empty
+         * @param clockDifferenceSeconds between it and the primary; exact to a few seconds, and 0 if it is not known
+         */
+        public record Member(String address, Role role, String failure, long clockDifferenceSeconds) {}
+
+        /** The part of a node in the election of the primary. */
+        public enum Role {
+            VOTER,
+            /** It copies the catalogue in order to replace a member. */
+            LEARNER,
+            /** It no longer receives the log, but an election needs it until its replacement is complete. */
+            LEAVING
+        }
+
         /** Whether a standby confirms commits, and why not. */
         public enum State {
             SYNCHRONOUS,
@@ -53,12 +74,42 @@ public record CatalogueServer(
             }
         }
 
+        public Standby(String name, String folder, State state, @Nullable Long lagBytes, boolean sameMachine) {
+            this(name, folder, state, lagBytes, sameMachine, null);
+        }
+
         public boolean confirmsCommits() {
             return state == State.SYNCHRONOUS || state == State.CONNECTED;
         }
 
         public String place() {
+            if (member != null) {
+                return name + " (" + member.address() + ")";
+            }
             return folder.isEmpty() ? name : folder;
+        }
+
+        public boolean hasRole(Role role) {
+            return member != null && member.role() == role;
+        }
+
+        /** Returns what its state does not tell about a member, or an empty text. */
+        public String note() {
+            if (member == null) {
+                return "";
+            }
+            if (!member.failure().isEmpty()) {
+                return member.failure();
+            }
+            return switch (member.role()) {
+                case VOTER -> "";
+                case LEARNER -> "it is becoming a member";
+                case LEAVING -> "it is being replaced";
+            };
+        }
+
+        private boolean canTakeOver() {
+            return member != null && member.role() == Role.VOTER && member.failure().isEmpty() && confirmsCommits();
         }
     }
 
@@ -67,11 +118,51 @@ public record CatalogueServer(
         standbys = List.copyOf(standbys);
     }
 
+    /** Describes a server whose primary is not elected by the nodes. */
+    public CatalogueServer(List<String> databases, String host, String folder, long sizeBytes, @Nullable Long freeBytes, int quorum, int wantedStandbys, List<Standby> standbys) {
+        this(databases, host, "", folder, sizeBytes, freeBytes, quorum, wantedStandbys, standbys);
+    }
+
+    public boolean hasFailover() {
+        return !address.isEmpty();
+    }
+
+    /** Returns the standbys that other nodes run, including learners. */
+    public List<Standby> members() {
+        return standbys.stream().filter(standby -> standby.member() != null).toList();
+    }
+
+    /** Returns the members that an election would need, but that are not known to be ready for it. */
+    public List<Standby> unreadyMembers() {
+        return members().stream()
+                .filter(standby -> !standby.hasRole(Standby.Role.LEARNER) && !standby.canTakeOver())
+                .toList();
+    }
+
+    /**
+     * Returns whether the other members can elect a primary and commit, whichever one is lost. An election needs all
+     * members but one, also while there are four, and the winner needs a standby.
+     */
+    public boolean survivesLossOfANode() {
+        return unreadyMembers().isEmpty() && standbys.stream().filter(Standby::canTakeOver).count() > 1;
+    }
+
+    /** Returns the largest difference between the clock of the primary and that of a member. */
+    public long clockDifferenceSeconds() {
+        return standbys.stream()
+                .mapToLong(standby -> standby.member() == null ? 0 : standby.member().clockDifferenceSeconds())
+                .max()
+                .orElse(0);
+    }
+
     public boolean isExternal() {
         return folder.isEmpty();
     }
 
     public String place() {
+        if (hasFailover()) {
+            return folder + " on the primary " + host + " (" + address + ")";
+        }
         return isExternal() ? "PostgreSQL at " + host : folder + " on " + host;
     }
 
@@ -104,6 +195,6 @@ public record CatalogueServer(
     }
 
     public CatalogueServer withStandbys(List<Standby> others) {
-        return new CatalogueServer(databases, host, folder, sizeBytes, freeBytes, quorum, wantedStandbys, others);
+        return new CatalogueServer(databases, host, address, folder, sizeBytes, freeBytes, quorum, wantedStandbys, others);
     }
 }
