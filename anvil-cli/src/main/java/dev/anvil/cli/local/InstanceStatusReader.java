@@ -1,5 +1,6 @@
 package dev.anvil.cli.local;
 
+import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
@@ -60,16 +61,14 @@ final class InstanceStatusReader {
         String state = READY;
         if (hasView) {
             try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
-                view = fetch(server.administration()::clusterView);
-                redundancy = view.flatMap(_ -> fetch(server.administration()::redundancy));
                 try {
-                    rebalancing = view.map(_ -> server.administration().rebalancing());
-                    sweep = view.flatMap(_ -> fetch(server.administration()::sweepState));
-                } catch (StatusRuntimeException e) {
+                    view = Optional.of(server.administration().clusterView());
+                    redundancy = fetch(server.administration()::redundancy);
                     // The view comes from gossip, whereas this call needs the catalogue, as all objects do.
-                    if (e.getStatus().getCode() == Status.Code.UNAVAILABLE) {
-                        state = "refusing requests: the metadata service or its database does not answer";
-                    }
+                    rebalancing = Optional.of(server.administration().rebalancing());
+                    sweep = fetch(server.administration()::sweepState);
+                } catch (StatusRuntimeException e) {
+                    state = stateAfter(e, view.isPresent());
                 }
             }
         }
@@ -79,7 +78,7 @@ final class InstanceStatusReader {
                 InstanceHealth.fetch(env.get(InstanceVariableNames.MANAGEMENT).orElse(""));
         return new InstanceStatus(
                 true,
-                view.isPresent() || !hasView ? state : "not responding",
+                state,
                 pid.getAsLong(),
                 folder.toString(),
                 env.get(InstanceVariableNames.ENDPOINT).orElse(""),
@@ -105,6 +104,16 @@ final class InstanceStatusReader {
                                 sweep.map(this::warnings).orElse(List.of()))
                         .flatMap(List::stream)
                         .toList());
+    }
+
+    private static String stateAfter(StatusRuntimeException failure, boolean viewWasRead) {
+        Optional<String> reason = RefusalReasonTrailer.whyNoPrimary(failure);
+        if (!viewWasRead && reason.isEmpty()) {
+            return "not responding";
+        }
+        return failure.getStatus().getCode() == Status.Code.UNAVAILABLE
+                ? "refusing requests: " + reason.orElse("the metadata service or its database does not answer")
+                : READY;
     }
 
     private List<String> warnings(SweepState sweep) {

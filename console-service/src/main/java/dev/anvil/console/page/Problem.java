@@ -83,7 +83,7 @@ public record Problem(HttpStatus status, String title, String explanation) {
                         HttpStatus.valueOf(failure.statusCode()),
                         "This conflicts with the present state",
                         sentence(message));
-            case 429, 503 -> unavailable();
+            case 429, 503 -> code.equals("ServiceUnavailable") ? unavailable(message) : unavailable();
             default ->
                 new Problem(
                         failure.statusCode() >= 400 && failure.statusCode() < 500
@@ -126,7 +126,7 @@ public record Problem(HttpStatus status, String title, String explanation) {
                         HttpStatus.NOT_FOUND,
                         "The administration API is not available",
                         "Set ANVIL_ADMIN_API=true on the gateway that the console uses.");
-            default -> unavailable();
+            default -> RefusalReasonTrailer.whyNoPrimary(failure).map(Problem::unavailable).orElseGet(Problem::unavailable);
         };
     }
 
@@ -151,9 +151,10 @@ public record Problem(HttpStatus status, String title, String explanation) {
     }
 
     private static Problem unavailable() {
-        return new Problem(
-                HttpStatus.SERVICE_UNAVAILABLE,
-                "The store does not answer",
-                "The gateway or the catalogue is busy or not reachable. Try again in a moment.");
+        return unavailable("The gateway or the catalogue is busy or not reachable. Try again in a moment.");
+    }
+
+    private static Problem unavailable(String reason) {
+        return new Problem(HttpStatus.SERVICE_UNAVAILABLE, "The store does not answer", sentence(reason));
     }
 }

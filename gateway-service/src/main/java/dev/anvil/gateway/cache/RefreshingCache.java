@@ -109,7 +109,7 @@ final class RefreshingCache<K, V> {
         try {
             return source.apply(key);
         } catch (ServiceFailure e) {
-            throw e.kind() == ServiceFailure.Kind.UNAVAILABLE
+            throw e.kind() == ServiceFailure.Kind.UNAVAILABLE && !e.is(RefusalReason.NO_PRIMARY)
                     ? RefusalReason.CATALOGUE_AWAY.failure(String.valueOf(e.getMessage()), e)
                     : e;
         }

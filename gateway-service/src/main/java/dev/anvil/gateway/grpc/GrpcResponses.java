@@ -33,7 +33,7 @@ final class GrpcResponses {
         if (failure instanceof ServiceFailure serviceFailure
                 && serviceFailure.kind() == Kind.UNAVAILABLE
                 && serviceFailure.getCause() != null) {
-            LOG.warn("gRPC call failed: {}", serviceFailure.message(), serviceFailure.getCause());
+            LOG.warn("gRPC call failed: {}", serviceFailure.message(), serviceFailure);
         }
         return GrpcStatusConverter.toStatus(failure instanceof S3ErrorException error ? translate(error) : failure);
     }

@@ -67,9 +67,8 @@ final class GrpcCatalogueAvailability implements CatalogueAvailability {
             full = response.getFull();
             return response.getDatabasesList().stream()
                     .filter(database -> database.getNeeded() && !database.getAnswers())
-                    .map(DatabaseState::getName)
                     .findFirst()
-                    .map(name -> "the " + name + " database is not reachable from metadata-service");
+                    .map(database -> database.getWhyNoPrimary().isEmpty() ? "the " + database.getName() + " database is not reachable from metadata-service" : database.getWhyNoPrimary());
         } catch (StatusRuntimeException e) {
             return Optional.of(
                     "metadata-service is not reachable: " + e.getStatus().getCode());

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.s3;
 
+import org.springframework.util.StringUtils;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -14,17 +15,18 @@ public final class ServiceFailureToS3ErrorConverter {
         return switch (code) {
             case INVALID_ARGUMENT, INVALID_REQUEST, INVALID_BUCKET_STATE, QUOTA_EXCEEDED ->
                 new S3ErrorException(code, failure.message(), failure);
-            case SERVICE_UNAVAILABLE -> new S3ErrorException(code, unavailable(failure.refusal()), failure);
+            case SERVICE_UNAVAILABLE -> new S3ErrorException(code, unavailable(failure), failure);
             // The messages of other failures are for operators and may contain internal names.
             default -> new S3ErrorException(code, code.message(), failure);
         };
     }
 
-    private static String unavailable(RefusalReason refusal) {
-        return switch (refusal) {
+    private static String unavailable(ServiceFailure failure) {
+        return switch (failure.refusal()) {
             case TOO_FEW_SHARDS -> "Too few drives of this object are readable. Please try again later.";
             case TOO_FEW_DRIVES, NO_DRIVES -> "Too few drives are available for the object. Please try again later.";
             case CATALOGUE_AWAY -> "The metadata service is unavailable. Please try again later.";
+            case NO_PRIMARY -> StringUtils.capitalize(failure.message()) + ". Please try again later.";
             default -> S3ErrorCode.SERVICE_UNAVAILABLE.message();
         };
     }
@@ -73,6 +75,7 @@ public final class ServiceFailureToS3ErrorConverter {
                     SWEEP_HALTED,
                     EPOCH_WENT_BACK,
                     CATALOGUE_AWAY,
+                    NO_PRIMARY,
                     TOO_FEW_SHARDS,
                     TOO_FEW_DRIVES,
                     NO_DRIVES,

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.cache;
 
+import dev.anvil.runtime.failure.RefusalReason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,6 +35,13 @@ class RefreshingCacheTest {
             assertThat(cache.find("a")).contains("1");
         }
         assertThat(queries).isEqualTo(1);
+    }
+
+    @Test
+    void passesOnWhyThereIsNoPrimary() {
+        ServiceFailure noPrimary = RefusalReason.NO_PRIMARY.failure();
+        duringQuery = () -> { throw noPrimary; };
+        assertThatThrownBy(() -> cache.find("a")).isSameAs(noPrimary);
     }
 
     @Test

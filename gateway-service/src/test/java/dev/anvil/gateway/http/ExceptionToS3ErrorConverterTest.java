@@ -1,5 +1,6 @@
 package dev.anvil.gateway.http;
 
+import dev.anvil.runtime.failure.RefusalReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.runtime.failure.GrpcStatusConverter;
@@ -22,6 +23,13 @@ class ExceptionToS3ErrorConverterTest {
     void lostConnectionToAServiceIsServiceUnavailable(Status.Code code) {
         assertThat(code(GrpcStatusConverter.fromStatus(code.toStatus().asRuntimeException()), false))
                 .isEqualTo(S3ErrorCode.SERVICE_UNAVAILABLE);
+    }
+
+    @Test
+    void aMinorityAnswersWithItsReason() {
+        S3ErrorException error = ExceptionToS3ErrorConverter.toS3(RefusalReason.NO_PRIMARY.failure("this node is alone"), "an id", false);
+        assertThat(error.code()).isEqualTo(S3ErrorCode.SERVICE_UNAVAILABLE);
+        assertThat(error.text()).isEqualTo("This node is alone. Please try again later.");
     }
 
     @Test

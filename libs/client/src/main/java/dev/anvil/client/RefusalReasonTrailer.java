@@ -1,5 +1,6 @@
 package dev.anvil.client;
 
+import java.util.Optional;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -27,6 +28,11 @@ public final class RefusalReasonTrailer {
         return Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE
                 && trailers != null
                 && trailers.containsKey(REASON);
+    }
+
+    /** Returns why the catalogue has no primary, if the call was refused because of that. */
+    public static Optional<String> whyNoPrimary(StatusRuntimeException failure) {
+        return Optional.ofNullable(failure.getStatus().getDescription()).filter(_ -> reasonOf(failure).equals("NO_PRIMARY"));
     }
 
     /** Returns the reason, such as {@code NO_SUCH_KEY}, or an empty text. */

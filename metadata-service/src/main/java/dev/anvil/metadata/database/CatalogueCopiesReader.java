@@ -68,7 +68,7 @@ public final class CatalogueCopiesReader {
     /** @param clockDifferenceSeconds includes the age of the standby's last message, which has the time of its clock */
     private record Replication(Standby standby, String slot, long clockDifferenceSeconds) {}
 
-    CatalogueCopiesReader(Map<Schema, ? extends DataSource> databases) {
+    public CatalogueCopiesReader(Map<Schema, ? extends DataSource> databases) {
         this.databases = new LinkedHashMap<>(databases);
     }
 

@@ -1,5 +1,7 @@
 package dev.anvil.metadata.database;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,12 +26,12 @@ final class CatalogueHealthIndicator implements HealthIndicator {
     @Override
     public Health health() {
         Health.Builder health = new Health.Builder().up();
-        List<String> warnings = new ArrayList<>();
+        Set<String> warnings = new LinkedHashSet<>();
         for (DatabaseState state : databases.check()) {
             String name = state.schema().name().toLowerCase(Locale.ROOT);
             health.withDetail(name, state.reachable() ? "answers" : "not reachable");
             if (!state.reachable()) {
-                warnings.add("the " + name + " database is not reachable: " + consequence(state));
+                warnings.add(state.whyNoPrimary().isEmpty() ? "the " + name + " database is not reachable: " + consequence(state) : "requests are rejected, because " + state.whyNoPrimary());
             }
             if (!state.reachable() && state.required()) {
                 health.outOfService();

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.database;
 
+import java.util.concurrent.TimeUnit;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.anvil.runtime.background.BackgroundTask;
 import java.sql.Connection;
@@ -45,6 +46,12 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
     private volatile boolean full;
     private volatile boolean usedSinceCheck = true;
 
+    /** Why the last check found no primary, or empty. */
+    private volatile String whyNoPrimary = "";
+
+    /** The number of the primary that did not answer the last check. Guarded by this. */
+    private int suspectedPrimary = PrimaryWait.NOT_ELECTED;
+
     /**
      * @param connections the source of the pool's connections
      * @param healthCheckConnections connections for the health check, with a short socket timeout
@@ -75,17 +82,41 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
         if (starting.getAsBoolean()) {
             return wait.retryUntilReachable(this::borrow);
         }
+        if (!usedSinceCheck) {
+            usedSinceCheck = true;
+        }
+        for (int attempt = 0; ; attempt++) {
+            int number = awaitPrimary();
+            if (!reachable) {
+                throw new SQLTransientConnectionException("the " + pool.getPoolName() + " database is not reachable");
+            }
+            long began = System.nanoTime();
+            try {
+                return borrow();
+            } catch (SQLException e) {
+                if (attempt > pool.getMaximumPoolSize() || !mayBeSwitchOfPrimary(e, number, began)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /**
+     * A primary ends its sessions a moment before this node learns of the switch. The broken connections of the pool
+     * would use up the retries of a client in that moment.
+     */
+    private boolean mayBeSwitchOfPrimary(SQLException failure, int number, long beganNanos) throws SQLException {
+        boolean hasWaited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos) >= pool.getConnectionTimeout() / 2;
+        return number != PrimaryWait.NOT_ELECTED
+                && ((SqlState.isLostSession(failure) && !hasWaited) || awaitPrimary() != number);
+    }
+
+    private int awaitPrimary() throws SQLException {
         int number = primary.awaitPrimary();
         if (number != primaryNumber) {
             changePrimary(number);
         }
-        if (!reachable) {
-            throw new SQLTransientConnectionException("the " + pool.getPoolName() + " database is not reachable");
-        }
-        if (!usedSinceCheck) {
-            usedSinceCheck = true;
-        }
-        return borrow();
+        return number;
     }
 
     /** The connections of the pool led to the previous primary, and each would fail one request. */
@@ -118,6 +149,11 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
         return reachable;
     }
 
+    /** Returns the message of the {@link NoPrimaryException} with which the last check failed, or an empty text. */
+    String whyNoPrimary() {
+        return whyNoPrimary;
+    }
+
     /** Returns whether the server has reported that its file system is nearly full. */
     boolean isFull() {
         return full;
@@ -134,16 +170,35 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
     private Duration check() {
         Duration interval = usedSinceCheck || !reachable ? CHECK_INTERVAL : IDLE_CHECK_INTERVAL;
         usedSinceCheck = false;
+        int number;
+        try {
+            number = awaitPrimary();
+            whyNoPrimary = "";
+        } catch (SQLException e) {
+            whyNoPrimary = String.valueOf(e.getMessage());
+            lastFailure = whyNoPrimary;
+            setReachable(false);
+            return CHECK_INTERVAL;
+        }
         Connection answering = answeringConnection(checked);
         checked = answering;
-        setReachable(answering != null);
+        noteCheck(number, answering != null);
         if (answering != null) {
             replaceReadOnlyConnections();
         }
         if (!healthCheck.isRunning()) {
             close(answering);
         }
-        return interval;
+        return answering == null ? CHECK_INTERVAL : interval;
+    }
+
+    /** An elected primary must fail two checks, because the first one may have met the beginning of a switch. */
+    private synchronized void noteCheck(int number, boolean answered) {
+        boolean isCertain = answered || number == PrimaryWait.NOT_ELECTED || number == suspectedPrimary;
+        if (isCertain && number == primaryNumber) {
+            setReachable(answered);
+        }
+        suspectedPrimary = answered ? PrimaryWait.NOT_ELECTED : number;
     }
 
     private void replaceReadOnlyConnections() {

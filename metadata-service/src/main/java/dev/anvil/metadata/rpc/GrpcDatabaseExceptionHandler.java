@@ -1,5 +1,7 @@
 package dev.anvil.metadata.rpc;
 
+import org.springframework.core.NestedExceptionUtils;
+import dev.anvil.metadata.database.NoPrimaryException;
 import dev.anvil.metadata.database.DatabaseOutageClassifier;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.SqlState;
@@ -64,6 +66,8 @@ final class GrpcDatabaseExceptionHandler implements GrpcExceptionHandler {
 
     private static StatusException unavailable(Exception failure) {
         return GrpcStatusConverter.toStatus(
-                ServiceFailure.unavailable("the database of the catalogue is not reachable: try again", failure));
+                NestedExceptionUtils.getRootCause(failure) instanceof NoPrimaryException noPrimary
+ ? RefusalReason.NO_PRIMARY.failure(String.valueOf(noPrimary.getMessage()), failure)
+ : RefusalReason.CATALOGUE_AWAY.failure("the database of the catalogue is not reachable: try again", failure));
     }
 }

@@ -59,7 +59,7 @@ class DatabaseOutageClassifierIT {
         long begin = System.nanoTime();
         ServiceFailure failure = Refusals.of(this::list);
         assertThat(failure.kind()).isEqualTo(ServiceFailure.Kind.UNAVAILABLE);
-        assertThat(failure.reason()).isEqualTo("UNAVAILABLE");
+        assertThat(failure.reason()).isEqualTo("CATALOGUE_AWAY");
         assertThat(failure.message()).contains("try again").doesNotContain("jdbc");
         assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(FAST);
     }

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.rpc;
 
+import dev.anvil.metadata.database.NoPrimaryException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -56,6 +57,12 @@ class GrpcDatabaseExceptionHandlerTest {
         assertThat(code(new CannotCreateTransactionException(
                         "no connection", new SQLException("the pool has been closed"))))
                 .isEqualTo(Status.Code.UNAVAILABLE);
+    }
+
+    @Test
+    void callersAreToldWhyThereIsNoPrimary() {
+        assertThat(failures.handleException(new CannotCreateTransactionException("no connection", new NoPrimaryException("this node is alone"))))
+                .hasMessage("UNAVAILABLE: this node is alone");
     }
 
     @Test

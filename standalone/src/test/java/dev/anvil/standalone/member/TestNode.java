@@ -1,5 +1,10 @@
 package dev.anvil.standalone.member;
 
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import java.util.Map;
+import dev.anvil.model.redundancy.CatalogueServer;
+import dev.anvil.metadata.database.Schema;
+import dev.anvil.metadata.database.CatalogueCopiesReader;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
@@ -115,6 +120,13 @@ final class TestNode implements AutoCloseable {
     Connection connect() throws SQLException {
         PostgresUrl url = PostgresUrl.parse("URL", node().urls().regional());
         return DriverManager.getConnection(url.jdbcUrl(), url.user(), url.password());
+    }
+
+    /** Returns what the status of this node would show. */
+    CatalogueServer copies() throws SQLException {
+        try (Connection connection = connect()) {
+            return new CatalogueCopiesReader(Map.of(Schema.GLOBAL, new SingleConnectionDataSource(connection, true))).read().servers().getFirst();
+        }
     }
 
     /** Returns the first column. */

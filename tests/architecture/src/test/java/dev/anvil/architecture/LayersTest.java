@@ -1,5 +1,6 @@
 package dev.anvil.architecture;
 
+import java.sql.SQLException;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -120,7 +121,9 @@ class LayersTest {
                         "javax.sql..",
                         "org.postgresql..",
                         "org.springframework.jdbc..",
-                        "org.flywaydb.."))
+                        "org.flywaydb..")
+                        // The log recognizes an outage by its exception.
+                        .and(not(JavaClass.Predicates.assignableTo(SQLException.class))))
                 .because("only the metadata service owns a schema")
                 .check(AnvilClasses.ALL);
     }

@@ -56,6 +56,8 @@ public enum RefusalReason {
     LAST_ADMIN(Kind.PRECONDITION, "at least one administrator must remain"),
 
     CATALOGUE_AWAY(Kind.UNAVAILABLE, "the metadata service is unavailable"),
+    /** Its message names no machine, and is shown to all clients. */
+    NO_PRIMARY(Kind.UNAVAILABLE, "the catalogue has no primary"),
     TOO_FEW_SHARDS(Kind.UNAVAILABLE, "too few drives of the object are readable"),
     NO_DRIVES(Kind.UNAVAILABLE, "no drive is available for the object"),
     TOO_FEW_DRIVES(Kind.UNAVAILABLE, "too few drives are available for the object: try again later"),

@@ -1,5 +1,12 @@
 package dev.anvil.runtime.log;
 
+import java.util.stream.Stream;
+import java.util.Objects;
+import java.sql.SQLTransientConnectionException;
+import java.sql.SQLException;
+import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.model.FailureMessage;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
@@ -23,6 +30,9 @@ import org.slf4j.Marker;
  * Two failures are the same if they have the same logger, message pattern, exception type and origin, and the same
  * exception message apart from numbers. A failure that has not occurred for an hour counts as new.
  *
+ * <p>An outage of the catalogue is logged with its message instead of a stack trace, because every task meets it in
+ * each switch of the primary.
+ *
  * <p>Requests with parameters that cannot be decoded are not logged. Tomcat answers them with status 400, but reports
  * them like failures of the service.
  */
@@ -30,6 +40,10 @@ public final class RepeatedFailureLogFilter extends TurboFilter {
     private static final List<Duration> PAUSES =
             List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1));
     private static final int MAX_FAILURES = 500;
+    private static final int MAX_CAUSES = 16;
+
+    /** The states of SQL for a failed connection, and for a server that stops or starts. */
+    private static final Pattern LOST_SESSION = Pattern.compile("08...|57P..");
 
     private static final Set<String> INVALID_REQUESTS = Set.of(
             "org.apache.tomcat.util.http.InvalidParameterException",
@@ -106,7 +120,10 @@ public final class RepeatedFailureLogFilter extends TurboFilter {
         Instant now = clock.instant();
         String repeats = repeats(Failure.of(logger, pattern, failure), now);
         if (repeats == null) {
-            return FilterReply.NEUTRAL;
+            if (!isOutageOfCatalogue(failure)) {
+                return FilterReply.NEUTRAL;
+            }
+            repeats = ": " + FailureMessage.of(failure);
         }
         if (!repeats.isEmpty()) {
             logger.log(
@@ -118,6 +135,17 @@ public final class RepeatedFailureLogFilter extends TurboFilter {
                     null);
         }
         return FilterReply.DENY;
+    }
+
+    private static boolean isOutageOfCatalogue(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(cause -> switch (cause) {
+                    case ServiceFailure refusal -> refusal.is(RefusalReason.NO_PRIMARY) || refusal.is(RefusalReason.CATALOGUE_AWAY);
+                    case SQLTransientConnectionException _ -> true;
+                    case SQLException sql -> LOST_SESSION.matcher(String.valueOf(sql.getSQLState())).matches();
+                    default -> false;
+                });
     }
 
     /** Returns the message that replaces the stack trace, an empty string to log nothing, or null for a new failure. */
@@ -135,7 +163,7 @@ public final class RepeatedFailureLogFilter extends TurboFilter {
             return "";
         }
         String summary = " (" + failure.type().getSimpleName() + ", " + repeats.unlogged
-                + " times since the last line; the stack was logged at " + repeats.since.truncatedTo(ChronoUnit.SECONDS)
+                + " times since the last line; first logged at " + repeats.since.truncatedTo(ChronoUnit.SECONDS)
                 + ")";
         repeats.loggedAt = now;
         repeats.lines++;

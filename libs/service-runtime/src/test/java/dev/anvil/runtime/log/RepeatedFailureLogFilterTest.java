@@ -1,5 +1,7 @@
 package dev.anvil.runtime.log;
 
+import dev.anvil.runtime.failure.RefusalReason;
+import java.sql.SQLException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
@@ -38,7 +40,7 @@ class RepeatedFailureLogFilterTest {
         assertThat(log.list).hasSizeBetween(9, 11);
         assertThat(log.list.get(1).getFormattedMessage())
                 .isEqualTo(
-                        "Region eu cannot be relayed (IOException, 60 times since the last line; the stack was logged at"
+                        "Region eu cannot be relayed (IOException, 60 times since the last line; first logged at"
                                 + " 2026-01-02T00:00:00Z)");
     }
 
@@ -58,5 +60,17 @@ class RepeatedFailureLogFilterTest {
         logger.warn("Node {} is down", "a");
         logger.warn("Node {} is down", "a");
         assertThat(log.list).hasSize(2);
+    }
+
+    @Test
+    void anOutageOfTheCatalogueIsLoggedOnceAndWithoutAStackTrace() {
+        for (int round = 0; round < 2; round++) {
+            logger.warn("Task {} failed", "a", RefusalReason.NO_PRIMARY.failure());
+            logger.warn("Task {} failed", "b", new IllegalStateException(new SQLException("terminated", "57P01")));
+        }
+        assertThat(log.list)
+                .allMatch(line -> line.getThrowableProxy() == null)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .containsExactly("Task a failed: the catalogue has no primary", "Task b failed: terminated");
     }
 }
