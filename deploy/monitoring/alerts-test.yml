@@ -128,6 +128,16 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="AnvilCatalogueCopiesMissing",alertstate="firing",severity="warning"}'
             value: 1
+  - name: AnvilCatalogueClocksDiffer
+    interval: 1m
+    input_series:
+      - { series: 'anvil_catalogue_clock_difference_seconds', values: "40x30" }
+    promql_expr_test:
+      - expr: ALERTS{alertname="AnvilCatalogueClocksDiffer",alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - labels: 'ALERTS{alertname="AnvilCatalogueClocksDiffer",alertstate="firing",severity="warning"}'
+            value: 1
   - name: AnvilCatalogueIsWeakest
     interval: 1m
     input_series:

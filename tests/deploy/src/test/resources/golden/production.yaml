@@ -2356,6 +2356,14 @@ spec:
             summary: "The objects survive the loss of a disk or a node, but the catalogue is not known to"
             description: "`anvil status` names the place of the catalogue and its copies."
             runbook: docs/operations/monitoring.md#anvilcatalogueisweakest
+        - alert: AnvilCatalogueClocksDiffer
+          expr: max(anvil_catalogue_clock_difference_seconds) > 10
+          for: 5m
+          labels: { severity: warning }
+          annotations:
+            summary: "The clocks of the catalogue's members differ by {{ $value }} seconds"
+            description: "A failover would shift the times of the history and of retention periods."
+            runbook: docs/operations/monitoring.md#anvilcatalogueclocksdiffer
         - alert: AnvilBackupFailing
           expr: max(anvil_backup_failing) == 1
           for: 5m
