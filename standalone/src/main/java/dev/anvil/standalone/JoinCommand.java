@@ -1,17 +1,17 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.output.HumanReadableText;
-import dev.anvil.model.redundancy.CatalogueServer;
-import dev.anvil.cli.output.RedundancyFormatter;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.InvokedCommandName;
+import dev.anvil.cli.output.HumanReadableText;
+import dev.anvil.cli.output.RedundancyFormatter;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.NodeInfo;
+import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.standalone.join.ClusterJoinProcedure;
 import dev.anvil.standalone.join.JoinToken;
 import dev.anvil.standalone.node.OwnAddressDetector;
@@ -129,9 +129,11 @@ final class JoinCommand implements Callable<Integer> {
             }
             System.out.println("This machine has joined the cluster, which now has " + nodes.size()
                     + " nodes. Rebalancing of existing objects begins in a minute.");
-            for (CatalogueServer catalogue : server.administration().redundancy().catalogue()) {
+            for (CatalogueServer catalogue :
+                    server.administration().redundancy().catalogue()) {
                 if (!catalogue.isExternal()) {
-                    System.out.println(HumanReadableText.escapedLines(RedundancyFormatter.afterJoin(catalogue, nodes.size())));
+                    System.out.println(
+                            HumanReadableText.escapedLines(RedundancyFormatter.afterJoin(catalogue, nodes.size())));
                 }
             }
         }

@@ -1,6 +1,5 @@
 package dev.anvil.cli.local;
 
-import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
@@ -13,6 +12,7 @@ import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Rebalancing;
+import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.client.SweepState;
 import dev.anvil.model.redundancy.RedundancyReport;
 import io.grpc.Status;

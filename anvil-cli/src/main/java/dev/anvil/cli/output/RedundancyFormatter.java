@@ -47,7 +47,7 @@ public final class RedundancyFormatter {
         return "Only " + server.host() + " has the catalogue, and no node serves requests while it is down. "
                 + (nodes <= 2
                         ? "Two nodes do not survive the loss of a machine: add a third with `anvil join`."
-                        : "`anvil status` shows when two other nodes with drives and the role metadata have copied it.");
+                        : "`anvil status` shows when two more nodes with drives and the role metadata have a copy.");
     }
 
     private static String repair(RedundancyReport.Repair repair) {
@@ -58,7 +58,7 @@ public final class RedundancyFormatter {
     public static String standby(CatalogueServer.Standby standby) {
         Long lag = standby.lagBytes();
         return standby.place() + ": " + standby.state() + (lag == null ? "" : ", lag " + new HumanReadableBytes(lag))
-+ (standby.note().isEmpty() ? "" : "; " + standby.note())
+                + (standby.note().isEmpty() ? "" : "; " + standby.note())
                 + (standby.state() == CatalogueServer.Standby.State.CONNECTED
                         ? " (grant pg_monitor to see its state and lag)"
                         : "");

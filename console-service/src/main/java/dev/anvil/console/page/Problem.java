@@ -126,7 +126,10 @@ public record Problem(HttpStatus status, String title, String explanation) {
                         HttpStatus.NOT_FOUND,
                         "The administration API is not available",
                         "Set ANVIL_ADMIN_API=true on the gateway that the console uses.");
-            default -> RefusalReasonTrailer.whyNoPrimary(failure).map(Problem::unavailable).orElseGet(Problem::unavailable);
+            default ->
+                RefusalReasonTrailer.whyNoPrimary(failure)
+                        .map(Problem::unavailable)
+                        .orElseGet(Problem::unavailable);
         };
     }
 

@@ -5,7 +5,6 @@ import dev.anvil.metadata.v1.CatalogueHealthGrpc;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc.CatalogueHealthBlockingStub;
 import dev.anvil.metadata.v1.CheckDatabasesRequest;
 import dev.anvil.metadata.v1.CheckDatabasesResponse;
-import dev.anvil.metadata.v1.DatabaseState;
 import dev.anvil.runtime.background.BackgroundTask;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
@@ -68,7 +67,9 @@ final class GrpcCatalogueAvailability implements CatalogueAvailability {
             return response.getDatabasesList().stream()
                     .filter(database -> database.getNeeded() && !database.getAnswers())
                     .findFirst()
-                    .map(database -> database.getWhyNoPrimary().isEmpty() ? "the " + database.getName() + " database is not reachable from metadata-service" : database.getWhyNoPrimary());
+                    .map(database -> database.getWhyNoPrimary().isEmpty()
+                            ? "the " + database.getName() + " database is not reachable from metadata-service"
+                            : database.getWhyNoPrimary());
         } catch (StatusRuntimeException e) {
             return Optional.of(
                     "metadata-service is not reachable: " + e.getStatus().getCode());

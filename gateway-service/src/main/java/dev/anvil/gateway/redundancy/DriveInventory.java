@@ -1,7 +1,5 @@
 package dev.anvil.gateway.redundancy;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.DriveTopology.Member;
 import dev.anvil.model.NodeId;
@@ -11,10 +9,12 @@ import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The facts about the drives that explain a counted result. Drives of decommissioned nodes are left out.
@@ -32,7 +32,8 @@ record DriveInventory(
         int nodes,
         int writableNodes,
         RedundancyScheme scheme,
-        Set<String> failedFolders, Map<String, String> zones) {
+        Set<String> failedFolders,
+        Map<String, String> zones) {
     static DriveInventory of(ClusterView view) {
         int listed = 0;
         Map<NodeId, Integer> drivesPerNode = new HashMap<>();
@@ -62,18 +63,25 @@ record DriveInventory(
                         .distinct()
                         .count(),
                 RedundancyScheme.forDrives(Math.max(1, listed)).forNodes(drivesPerNode.values()),
-                failed.keySet(), zones(view));
+                failed.keySet(),
+                zones(view));
     }
 
     /** If a new node has the address of a former one, the healthier of the two counts. */
     private static Map<String, String> zones(ClusterView view) {
         return view.nodes(NodeRole.STORAGE).stream()
                 .sorted(Comparator.comparing(NodeView::state))
-                .collect(Collectors.toMap(node -> node.address().toString(), NodeView::zone, (healthier, _) -> healthier));
+                .collect(Collectors.toMap(
+                        node -> node.address().toString(), NodeView::zone, (healthier, _) -> healthier));
     }
 
     boolean areInDifferentZones(List<String> addresses) {
-        return addresses.stream().filter(zones::containsKey).map(zones::get).distinct().count() == addresses.size();
+        return addresses.stream()
+                        .filter(zones::containsKey)
+                        .map(zones::get)
+                        .distinct()
+                        .count()
+                == addresses.size();
     }
 
     boolean areOnOneDisk() {

@@ -186,10 +186,12 @@ final class RedundancyAssessment {
             return Optional.of(onlyCatalogue(server));
         }
         if (server.hasFailover() && own.zones() == 0 && objects.zones() > 0) {
-            return Optional.of("The objects survive " + count(objects.zones(), "zone") + ", but members of the catalogue share a zone");
+            return Optional.of("The objects survive " + count(objects.zones(), "zone")
+                    + ", but members of the catalogue share a zone");
         }
         if (server.hasFailover() && own.nodes() < objects.nodes()) {
-            return Optional.of("The objects survive " + count(objects.nodes(), "node") + ", but the catalogue needs two of its three members");
+            return Optional.of("The objects survive " + count(objects.nodes(), "node")
+                    + ", but the catalogue needs two of its three members");
         }
         if (limitsDisks || own.nodes() < objects.nodes()) {
             return Optional.of("The objects survive " + count(objects.disks(), "disk")
@@ -203,7 +205,10 @@ final class RedundancyAssessment {
 
     private boolean isOnOneOfSeveralNodes(CatalogueServer server) {
         Tolerance own = toleranceOf(server);
-        return !server.hasFailover() && drives.nodes() > 1 && own.nodes() == 0 && (!server.isExternal() || own.disks() > 0);
+        return !server.hasFailover()
+                && drives.nodes() > 1
+                && own.nodes() == 0
+                && (!server.isExternal() || own.disks() > 0);
     }
 
     private Optional<String> limitOfObjects() {
@@ -381,7 +386,8 @@ final class RedundancyAssessment {
     private static void addMembers(CatalogueServer server, List<Finding> findings) {
         if (lacksMembers(server)) {
             String reasons = server.unreadyMembers().stream()
-                    .map(member -> member.place() + ": " + (member.note().isEmpty() ? "it is catching up" : member.note()) + ". ")
+                    .map(member -> member.place() + ": "
+                            + (member.note().isEmpty() ? "it is catching up" : member.note()) + ". ")
                     .collect(Collectors.joining());
             findings.add(new Finding(
                     Severity.WARN,
@@ -391,7 +397,8 @@ final class RedundancyAssessment {
         if (server.clockDifferenceSeconds() > MAX_CLOCK_DIFFERENCE_SECONDS) {
             findings.add(new Finding(
                     Severity.WARN,
-                    "The clocks of the catalogue's members differ by " + count(server.clockDifferenceSeconds(), "second"),
+                    "The clocks of the catalogue's members differ by "
+                            + count(server.clockDifferenceSeconds(), "second"),
                     "The history and retention periods use the clock of the primary, so a failover would shift them."
                             + " Use NTP on all machines."));
         }

@@ -1,12 +1,12 @@
 package dev.anvil.gateway.redundancy;
 
-import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.MultiGauge;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.background.BackgroundTask;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -112,8 +112,12 @@ final class RedundancyMeters {
                                 "anvil.catalogue.lag.bytes",
                                 "The log that the slowest standby has not applied",
                                 RedundancyMeters::lag),
-gauge("anvil.catalogue.clock.difference.seconds", "The largest difference between the clocks of the primary and of a member",
-report -> ofServers(report, CatalogueServer::clockDifferenceSeconds).max().orElse(0)),
+                        gauge(
+                                "anvil.catalogue.clock.difference.seconds",
+                                "The largest difference between the clocks of the primary and of a member",
+                                report -> ofServers(report, CatalogueServer::clockDifferenceSeconds)
+                                        .max()
+                                        .orElse(0)),
                         gauge("anvil.backup.age.seconds", "The age of the last backup", this::backupAge),
                         gauge(
                                 "anvil.backup.failing",

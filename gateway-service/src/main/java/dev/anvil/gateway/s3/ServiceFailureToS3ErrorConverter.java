@@ -1,10 +1,10 @@
 package dev.anvil.gateway.s3;
 
-import org.springframework.util.StringUtils;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import org.springframework.util.StringUtils;
 
 /** Converts failures of other services to S3 errors. */
 public final class ServiceFailureToS3ErrorConverter {

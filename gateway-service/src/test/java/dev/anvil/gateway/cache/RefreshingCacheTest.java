@@ -1,9 +1,9 @@
 package dev.anvil.gateway.cache;
 
-import dev.anvil.runtime.failure.RefusalReason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
@@ -40,7 +40,9 @@ class RefreshingCacheTest {
     @Test
     void passesOnWhyThereIsNoPrimary() {
         ServiceFailure noPrimary = RefusalReason.NO_PRIMARY.failure();
-        duringQuery = () -> { throw noPrimary; };
+        duringQuery = () -> {
+            throw noPrimary;
+        };
         assertThatThrownBy(() -> cache.find("a")).isSameAs(noPrimary);
     }
 

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.http;
 
-import dev.anvil.runtime.failure.RefusalReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.runtime.failure.GrpcStatusConverter;
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -27,7 +27,8 @@ class ExceptionToS3ErrorConverterTest {
 
     @Test
     void aMinorityAnswersWithItsReason() {
-        S3ErrorException error = ExceptionToS3ErrorConverter.toS3(RefusalReason.NO_PRIMARY.failure("this node is alone"), "an id", false);
+        S3ErrorException error = ExceptionToS3ErrorConverter.toS3(
+                RefusalReason.NO_PRIMARY.failure("this node is alone"), "an id", false);
         assertThat(error.code()).isEqualTo(S3ErrorCode.SERVICE_UNAVAILABLE);
         assertThat(error.text()).isEqualTo("This node is alone. Please try again later.");
     }

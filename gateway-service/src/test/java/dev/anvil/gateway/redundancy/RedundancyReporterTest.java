@@ -1,8 +1,8 @@
 package dev.anvil.gateway.redundancy;
 
-import dev.anvil.catalogue.peer.CopiesProtoConverter;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.catalogue.peer.CopiesProtoConverter;
 import dev.anvil.catalogue.redundancy.BlobCount;
 import dev.anvil.catalogue.redundancy.BlobRedundancy;
 import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
@@ -156,8 +156,10 @@ class RedundancyReporterTest {
         view = view(6, 2, false, 0);
         blobs = counted(1, group(500, 4, 2, Condition.COMPLETE));
         useMembers(2, voter(1), voter(2), member(3, Standby.State.BEHIND, Standby.Role.LEARNER, ""));
-        expect(State.COMPLETE, "8+4. Survives the loss of 2 disks or 1 node."
-                + " The objects survive 2 nodes, but the catalogue needs two of its three members.");
+        expect(
+                State.COMPLETE,
+                "8+4. Survives the loss of 2 disks or 1 node."
+                        + " The objects survive 2 nodes, but the catalogue needs two of its three members.");
     }
 
     @Test
@@ -170,7 +172,8 @@ class RedundancyReporterTest {
                 member(2, Standby.State.SYNCHRONOUS, Standby.Role.VOTER, "its log of Raft is damaged"))) {
             useMembers(1, voter(1), unready, member(3, Standby.State.ASYNCHRONOUS, Standby.Role.LEARNER, ""));
             expect(State.DEGRADED, "8+4. Survives the loss of 1 disk. " + title + ".", "WARN " + title);
-            assertThat(reporter.report().warnings().getFirst().explanation()).startsWith("node2 (node2:1): " + unready.note());
+            assertThat(reporter.report().warnings().getFirst().explanation())
+                    .startsWith("node2 (node2:1): " + unready.note());
         }
     }
 
@@ -294,7 +297,8 @@ class RedundancyReporterTest {
     }
 
     private void useMembers(int quorum, Standby... members) {
-        servers = List.of(new CatalogueServer(List.of("regional"), "node0", "node0:1", "/postgres", 1, 1L, quorum, 2, List.of(members)));
+        servers = List.of(new CatalogueServer(
+                List.of("regional"), "node0", "node0:1", "/postgres", 1, 1L, quorum, 2, List.of(members)));
     }
 
     private static Standby voter(int node) {
@@ -302,7 +306,8 @@ class RedundancyReporterTest {
     }
 
     private static Standby member(int node, Standby.State state, Standby.Role role, String failure) {
-        return new Standby("node" + node, "", state, 0L, false, new Standby.Member("node" + node + ":1", role, failure, 0));
+        return new Standby(
+                "node" + node, "", state, 0L, false, new Standby.Member("node" + node + ":1", role, failure, 0));
     }
 
     private static Group group(long number, int disks, int nodes, Condition condition) {

@@ -1,8 +1,8 @@
 package dev.anvil.client;
 
-import dev.anvil.metadata.v1.MemberDescription;
 import dev.anvil.admin.v1.GetRedundancyResponse;
 import dev.anvil.metadata.v1.BackupDescription;
+import dev.anvil.metadata.v1.MemberDescription;
 import dev.anvil.metadata.v1.ServerDescription;
 import dev.anvil.metadata.v1.StandbyDescription;
 import dev.anvil.model.RedundancyScheme;
@@ -76,7 +76,7 @@ final class RedundancyResponseReader {
         return new CatalogueServer(
                 message.getDatabasesList(),
                 message.getHost(),
-message.getAddress(),
+                message.getAddress(),
                 message.getFolder(),
                 message.getSizeBytes(),
                 message.hasFreeBytes() ? message.getFreeBytes() : null,

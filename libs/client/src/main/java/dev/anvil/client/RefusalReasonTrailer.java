@@ -1,9 +1,9 @@
 package dev.anvil.client;
 
-import java.util.Optional;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.Optional;
 
 /** The reason that servers add to the status of a refused call. */
 public final class RefusalReasonTrailer {
@@ -32,7 +32,8 @@ public final class RefusalReasonTrailer {
 
     /** Returns why the catalogue has no primary, if the call was refused because of that. */
     public static Optional<String> whyNoPrimary(StatusRuntimeException failure) {
-        return Optional.ofNullable(failure.getStatus().getDescription()).filter(_ -> reasonOf(failure).equals("NO_PRIMARY"));
+        return Optional.ofNullable(failure.getStatus().getDescription())
+                .filter(_ -> reasonOf(failure).equals("NO_PRIMARY"));
     }
 
     /** Returns the reason, such as {@code NO_SUCH_KEY}, or an empty text. */

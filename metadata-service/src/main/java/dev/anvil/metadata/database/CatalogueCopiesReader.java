@@ -1,7 +1,5 @@
 package dev.anvil.metadata.database;
 
-import java.util.stream.Stream;
-import java.util.Optional;
 import dev.anvil.catalogue.redundancy.CatalogueCopies;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.CatalogueServer.Standby;
@@ -13,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -116,9 +116,11 @@ public final class CatalogueCopiesReader {
         int quorum = first.standbyNames().quorum();
         List<Replication> replications = first.jdbc()
                 .sql(STANDBYS)
-                .query((row, _) -> new Replication(standby(row, first.standbyNames()), row.getString("slot"), row.getLong("clock_difference")))
+                .query((row, _) -> new Replication(
+                        standby(row, first.standbyNames()), row.getString("slot"), row.getLong("clock_difference")))
                 .list();
-        List<Standby> connected = replications.stream().map(Replication::standby).toList();
+        List<Standby> connected =
+                replications.stream().map(Replication::standby).toList();
         if (first.location().isEmpty()) {
             return new CatalogueServer(names, first.address(), "", size, null, quorum, Math.max(1, quorum), connected);
         }
@@ -130,13 +132,13 @@ public final class CatalogueCopiesReader {
         return new CatalogueServer(
                 names,
                 location.required("host").asString(),
-hasMembers ? location.required("address").asString() : "",
+                hasMembers ? location.required("address").asString() : "",
                 location.required("folder").asString(),
                 size,
                 location.required("freeBytes").asLong(),
                 quorum,
                 location.required("wantedStandbys").asInt(),
-standbys.toList());
+                standbys.toList());
     }
 
     private static Standby standby(ResultSet row, SynchronousStandbyNames synchronous) throws SQLException {
@@ -165,14 +167,17 @@ standbys.toList());
     private static Standby member(JsonNode location, List<Replication> replications) {
         String slot = location.required("slot").asString();
         String failure = location.required("failure").asString();
-        Optional<Replication> connected = replications.stream().filter(found -> found.slot().equals(slot)).findFirst();
+        Optional<Replication> connected =
+                replications.stream().filter(found -> found.slot().equals(slot)).findFirst();
         // PostgreSQL still lists a standby that hangs as synchronous.
-        Optional<Replication> current = connected.filter(_ -> location.required("current").asBoolean());
+        Optional<Replication> current =
+                connected.filter(_ -> location.required("current").asBoolean());
         boolean catchesUp = failure.isEmpty() || location.required("copying").asBoolean();
         return new Standby(
                 location.required("host").asString(),
                 "",
-                current.map(found -> found.standby().state()).orElse(catchesUp ? Standby.State.BEHIND : Standby.State.FAILED),
+                current.map(found -> found.standby().state())
+                        .orElse(catchesUp ? Standby.State.BEHIND : Standby.State.FAILED),
                 connected.map(found -> found.standby().lagBytes()).orElse(null),
                 false,
                 new Standby.Member(

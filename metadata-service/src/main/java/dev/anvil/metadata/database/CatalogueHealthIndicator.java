@@ -1,10 +1,8 @@
 package dev.anvil.metadata.database;
 
 import java.util.LinkedHashSet;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
@@ -31,7 +29,10 @@ final class CatalogueHealthIndicator implements HealthIndicator {
             String name = state.schema().name().toLowerCase(Locale.ROOT);
             health.withDetail(name, state.reachable() ? "answers" : "not reachable");
             if (!state.reachable()) {
-                warnings.add(state.whyNoPrimary().isEmpty() ? "the " + name + " database is not reachable: " + consequence(state) : "requests are rejected, because " + state.whyNoPrimary());
+                warnings.add(
+                        state.whyNoPrimary().isEmpty()
+                                ? "the " + name + " database is not reachable: " + consequence(state)
+                                : "requests are rejected, because " + state.whyNoPrimary());
             }
             if (!state.reachable() && state.required()) {
                 health.outOfService();

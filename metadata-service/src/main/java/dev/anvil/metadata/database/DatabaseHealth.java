@@ -18,7 +18,10 @@ public final class DatabaseHealth {
         Schema required = databases.containsKey(Schema.REGIONAL) ? Schema.REGIONAL : Schema.GLOBAL;
         return databases.entrySet().stream()
                 .map(database -> new DatabaseState(
-                        database.getKey(), database.getValue().isReachable(), database.getKey() == required, database.getValue().whyNoPrimary()))
+                        database.getKey(),
+                        database.getValue().isReachable(),
+                        database.getKey() == required,
+                        database.getValue().whyNoPrimary()))
                 .toList();
     }
 }

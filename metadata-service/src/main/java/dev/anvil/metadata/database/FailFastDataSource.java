@@ -1,12 +1,12 @@
 package dev.anvil.metadata.database;
 
-import java.util.concurrent.TimeUnit;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.anvil.runtime.background.BackgroundTask;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -106,7 +106,8 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
      * would use up the retries of a client in that moment.
      */
     private boolean mayBeSwitchOfPrimary(SQLException failure, int number, long beganNanos) throws SQLException {
-        boolean hasWaited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos) >= pool.getConnectionTimeout() / 2;
+        boolean hasWaited =
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos) >= pool.getConnectionTimeout() / 2;
         return number != PrimaryWait.NOT_ELECTED
                 && ((SqlState.isLostSession(failure) && !hasWaited) || awaitPrimary() != number);
     }

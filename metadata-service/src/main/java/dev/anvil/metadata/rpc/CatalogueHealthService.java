@@ -38,7 +38,7 @@ final class CatalogueHealthService extends UnaryGrpcService {
                 .forEach(state -> response.addDatabases(DatabaseState.newBuilder()
                         .setName(state.schema().name().toLowerCase(Locale.ROOT))
                         .setAnswers(state.reachable())
-.setWhyNoPrimary(state.whyNoPrimary())
+                        .setWhyNoPrimary(state.whyNoPrimary())
                         .setNeeded(state.required())));
         return response.build();
     }

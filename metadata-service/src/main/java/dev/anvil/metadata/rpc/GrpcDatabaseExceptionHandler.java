@@ -1,15 +1,14 @@
 package dev.anvil.metadata.rpc;
 
-import org.springframework.core.NestedExceptionUtils;
-import dev.anvil.metadata.database.NoPrimaryException;
 import dev.anvil.metadata.database.DatabaseOutageClassifier;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
+import dev.anvil.metadata.database.NoPrimaryException;
 import dev.anvil.metadata.database.SqlState;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.RefusalReason;
-import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.StatusException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.annotation.Order;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
@@ -67,7 +66,8 @@ final class GrpcDatabaseExceptionHandler implements GrpcExceptionHandler {
     private static StatusException unavailable(Exception failure) {
         return GrpcStatusConverter.toStatus(
                 NestedExceptionUtils.getRootCause(failure) instanceof NoPrimaryException noPrimary
- ? RefusalReason.NO_PRIMARY.failure(String.valueOf(noPrimary.getMessage()), failure)
- : RefusalReason.CATALOGUE_AWAY.failure("the database of the catalogue is not reachable: try again", failure));
+                        ? RefusalReason.NO_PRIMARY.failure(String.valueOf(noPrimary.getMessage()), failure)
+                        : RefusalReason.CATALOGUE_AWAY.failure(
+                                "the database of the catalogue is not reachable: try again", failure));
     }
 }

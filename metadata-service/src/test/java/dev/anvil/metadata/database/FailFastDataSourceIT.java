@@ -39,7 +39,9 @@ class FailFastDataSourceIT {
 
     @Test
     void aMinorityKeepsItsReasonAndServesAsSoonAsThereIsAPrimary() throws InterruptedException, SQLException {
-        check(() -> { throw new NoPrimaryException("this node is alone"); });
+        check(() -> {
+            throw new NoPrimaryException("this node is alone");
+        });
         assertThat(source.isReachable()).isFalse();
         assertThat(source.whyNoPrimary()).isEqualTo("this node is alone");
         source.getConnection().close();
@@ -60,7 +62,9 @@ class FailFastDataSourceIT {
 
     private int awaitPrimary() throws SQLException {
         try {
-            return Thread.currentThread().getName().endsWith("-database-check") ? checks.take().awaitPrimary() : 1;
+            return Thread.currentThread().getName().endsWith("-database-check")
+                    ? checks.take().awaitPrimary()
+                    : 1;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SQLException("the test has ended", e);
@@ -83,8 +87,14 @@ class FailFastDataSourceIT {
                 return super.getConnection();
             }
         };
-        return new FailFastDataSource(pool, connections, new StandbyBarrier(), this::awaitPrimary,
-                () -> { throw new SQLException("refused", "08001"); },
+        return new FailFastDataSource(
+                pool,
+                connections,
+                new StandbyBarrier(),
+                this::awaitPrimary,
+                () -> {
+                    throw new SQLException("refused", "08001");
+                },
                 new StartupDatabaseRetry("URL", PostgresUrl.parse("URL", database.url()), InstantSource.system()),
                 () -> false);
     }

@@ -1,10 +1,10 @@
 package dev.anvil.metadata.rpc;
 
-import dev.anvil.metadata.database.NoPrimaryException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
+import dev.anvil.metadata.database.NoPrimaryException;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.sql.SQLException;
@@ -61,7 +61,8 @@ class GrpcDatabaseExceptionHandlerTest {
 
     @Test
     void callersAreToldWhyThereIsNoPrimary() {
-        assertThat(failures.handleException(new CannotCreateTransactionException("no connection", new NoPrimaryException("this node is alone"))))
+        assertThat(failures.handleException(new CannotCreateTransactionException(
+                        "no connection", new NoPrimaryException("this node is alone"))))
                 .hasMessage("UNAVAILABLE: this node is alone");
     }
 

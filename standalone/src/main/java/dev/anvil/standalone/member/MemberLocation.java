@@ -1,6 +1,5 @@
 package dev.anvil.standalone.member;
 
-import java.util.Set;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Failover;
 import dev.anvil.failover.MemberStatus;
@@ -11,6 +10,7 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,7 +43,8 @@ final class MemberLocation {
                 .put("freeBytes", freeBytes)
                 .put("capacityBytes", store.getTotalSpace())
                 .put("wantedStandbys", Roster.SIZE - 1);
-        Set<String> current = failover.primaryStatus().map(MemberStatus.Primary::current).orElse(Set.of());
+        Set<String> current =
+                failover.primaryStatus().map(MemberStatus.Primary::current).orElse(Set.of());
         ArrayNode members = location.putArray("members");
         for (CatalogueMember node : roster.listed()) {
             if (!roster.isPrimary(node.id())) {
@@ -54,7 +55,7 @@ final class MemberLocation {
                         .put("address", node.address())
                         .put("learner", !roster.isMember(node.id()))
                         .put("leaving", roster.isLeaving(node.id()))
-.put("current", current.contains(node.id()))
+                        .put("current", current.contains(node.id()))
                         .put(
                                 "copying",
                                 status.filter(found -> found.phase() == ServerPhase.COPYING)

@@ -1,9 +1,9 @@
 package dev.anvil.standalone.output;
 
-import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.RedundancyFormatter;
+import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.standalone.peer.InitialTenantCreator;
 import dev.anvil.standalone.setting.ServiceRole;
@@ -89,7 +89,9 @@ public record ReadyMessage(
         StringBuilder lines = new StringBuilder(report.text());
         for (CatalogueServer server : report.catalogue()) {
             lines.append("\n  catalogue               ").append(RedundancyFormatter.server(server));
-            server.members().forEach(member -> lines.append("\n    copy                  ").append(RedundancyFormatter.standby(member)));
+            server.members()
+                    .forEach(member ->
+                            lines.append("\n    copy                  ").append(RedundancyFormatter.standby(member)));
         }
         if (report.isKnown()) {
             report.warnings()

@@ -1,12 +1,12 @@
 package dev.anvil.standalone.member;
 
-import dev.anvil.model.redundancy.CatalogueServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Roster;
+import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.standalone.postgres.PostgresTools;
@@ -95,15 +95,20 @@ class CatalogueNodeIT {
         TestNode primary = primary();
         List<TestNode> standbys =
                 nodes.stream().filter(node -> !node.equals(primary)).toList();
-        CatalogueServer healthy = await().atMost(LIMIT).ignoreExceptions().until(standbys.getLast()::copies, CatalogueServer::survivesLossOfANode);
+        CatalogueServer healthy = await().atMost(LIMIT)
+                .ignoreExceptions()
+                .until(standbys.getLast()::copies, CatalogueServer::survivesLossOfANode);
         assertThat(healthy.address()).isEqualTo(primary.address.toString());
         assertThat(healthy.members()).hasSize(2).allMatch(member -> member.lagBytes() != null);
         standbys.getFirst().close();
         awaitWrites();
-        await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> assertThat(primary.copies().unreadyMembers())
-                .singleElement()
-                .matches(member -> member.state() == CatalogueServer.Standby.State.FAILED)
-                .matches(member -> member.place().contains(standbys.getFirst().address.toString())));
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(primary.copies().unreadyMembers())
+                        .singleElement()
+                        .matches(member -> member.state() == CatalogueServer.Standby.State.FAILED)
+                        .matches(member -> member.place()
+                                .contains(standbys.getFirst().address.toString())));
         standbys.getLast().close();
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThatThrownBy(primary.node()::awaitPrimary)

@@ -1,12 +1,10 @@
 package dev.anvil.standalone.member;
 
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import java.util.Map;
-import dev.anvil.model.redundancy.CatalogueServer;
-import dev.anvil.metadata.database.Schema;
-import dev.anvil.metadata.database.CatalogueCopiesReader;
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.metadata.database.CatalogueCopiesReader;
+import dev.anvil.metadata.database.Schema;
 import dev.anvil.model.NodeId;
+import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
@@ -39,10 +37,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** A node with PostgreSQL, Raft and its port for other nodes, but without the services. */
 final class TestNode implements AutoCloseable {
@@ -125,7 +125,10 @@ final class TestNode implements AutoCloseable {
     /** Returns what the status of this node would show. */
     CatalogueServer copies() throws SQLException {
         try (Connection connection = connect()) {
-            return new CatalogueCopiesReader(Map.of(Schema.GLOBAL, new SingleConnectionDataSource(connection, true))).read().servers().getFirst();
+            return new CatalogueCopiesReader(Map.of(Schema.GLOBAL, new SingleConnectionDataSource(connection, true)))
+                    .read()
+                    .servers()
+                    .getFirst();
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.anvil.architecture;
 
-import java.sql.SQLException;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -9,6 +8,7 @@ import static dev.anvil.architecture.AnvilClasses.in;
 import com.tngtech.archunit.core.domain.JavaClass;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -117,11 +117,11 @@ class LayersTest {
                 .and(not(in("dev.anvil.metadata..", "dev.anvil.standalone..", "dev.anvil.runtime.setting..")))
                 .should()
                 .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
-                        "java.sql..",
-                        "javax.sql..",
-                        "org.postgresql..",
-                        "org.springframework.jdbc..",
-                        "org.flywaydb..")
+                                "java.sql..",
+                                "javax.sql..",
+                                "org.postgresql..",
+                                "org.springframework.jdbc..",
+                                "org.flywaydb..")
                         // The log recognizes an outage by its exception.
                         .and(not(JavaClass.Predicates.assignableTo(SQLException.class))))
                 .because("only the metadata service owns a schema")

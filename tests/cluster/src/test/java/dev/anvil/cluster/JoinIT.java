@@ -110,7 +110,9 @@ class JoinIT {
                         .doesNotContain("--endpoint");
                 Tool.Outcome alone = anvil(machines, 1, "status");
                 assertThat(alone.output())
-                        .contains("refusing requests: the only node with the catalogue does not answer", "The redundancy is unknown");
+                        .contains(
+                                "refusing requests: the only node with the catalogue does not answer",
+                                "The redundancy is unknown");
                 assertThat(alone.status()).isEqualTo(1);
             } finally {
                 anvil(machines, 1, "down");

@@ -1,9 +1,9 @@
 package dev.anvil.catalogue.peer;
 
-import dev.anvil.metadata.v1.MemberDescription;
 import dev.anvil.catalogue.redundancy.CatalogueCopies;
 import dev.anvil.metadata.v1.BackupDescription;
 import dev.anvil.metadata.v1.CopiesDescription;
+import dev.anvil.metadata.v1.MemberDescription;
 import dev.anvil.metadata.v1.ServerDescription;
 import dev.anvil.metadata.v1.StandbyDescription;
 import dev.anvil.model.redundancy.CatalogueServer;
@@ -29,7 +29,7 @@ public final class CopiesProtoConverter {
         ServerDescription.Builder message = ServerDescription.newBuilder()
                 .addAllDatabases(server.databases())
                 .setHost(server.host())
-.setAddress(server.address())
+                .setAddress(server.address())
                 .setFolder(server.folder())
                 .setSizeBytes(server.sizeBytes())
                 .setQuorum(server.quorum())
@@ -53,18 +53,19 @@ public final class CopiesProtoConverter {
                         })
                 .setSameMachine(standby.sameMachine());
         Optional.ofNullable(standby.lagBytes()).ifPresent(message::setLagBytes);
-Optional.ofNullable(standby.member()).ifPresent(member -> message.setMember(message(member)));
+        Optional.ofNullable(standby.member()).ifPresent(member -> message.setMember(message(member)));
         return message.build();
     }
 
     private static MemberDescription message(Standby.Member member) {
         return MemberDescription.newBuilder()
                 .setAddress(member.address())
-                .setRole(switch (member.role()) {
-                    case VOTER -> MemberDescription.Role.ROLE_VOTER;
-                    case LEARNER -> MemberDescription.Role.ROLE_LEARNER;
-                    case LEAVING -> MemberDescription.Role.ROLE_LEAVING;
-                })
+                .setRole(
+                        switch (member.role()) {
+                            case VOTER -> MemberDescription.Role.ROLE_VOTER;
+                            case LEARNER -> MemberDescription.Role.ROLE_LEARNER;
+                            case LEAVING -> MemberDescription.Role.ROLE_LEAVING;
+                        })
                 .setFailure(member.failure())
                 .setClockDifferenceSeconds(member.clockDifferenceSeconds())
                 .build();
@@ -91,7 +92,7 @@ Optional.ofNullable(standby.member()).ifPresent(member -> message.setMember(mess
         return new CatalogueServer(
                 message.getDatabasesList(),
                 message.getHost(),
-message.getAddress(),
+                message.getAddress(),
                 message.getFolder(),
                 message.getSizeBytes(),
                 message.hasFreeBytes() ? message.getFreeBytes() : null,

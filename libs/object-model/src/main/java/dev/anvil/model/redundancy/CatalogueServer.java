@@ -109,7 +109,10 @@ public record CatalogueServer(
         }
 
         private boolean canTakeOver() {
-            return member != null && member.role() == Role.VOTER && member.failure().isEmpty() && confirmsCommits();
+            return member != null
+                    && member.role() == Role.VOTER
+                    && member.failure().isEmpty()
+                    && confirmsCommits();
         }
     }
 
@@ -119,7 +122,15 @@ public record CatalogueServer(
     }
 
     /** Describes a server whose primary is not elected by the nodes. */
-    public CatalogueServer(List<String> databases, String host, String folder, long sizeBytes, @Nullable Long freeBytes, int quorum, int wantedStandbys, List<Standby> standbys) {
+    public CatalogueServer(
+            List<String> databases,
+            String host,
+            String folder,
+            long sizeBytes,
+            @Nullable Long freeBytes,
+            int quorum,
+            int wantedStandbys,
+            List<Standby> standbys) {
         this(databases, host, "", folder, sizeBytes, freeBytes, quorum, wantedStandbys, standbys);
     }
 
@@ -144,13 +155,15 @@ public record CatalogueServer(
      * members but one, also while there are four, and the winner needs a standby.
      */
     public boolean survivesLossOfANode() {
-        return unreadyMembers().isEmpty() && standbys.stream().filter(Standby::canTakeOver).count() > 1;
+        return unreadyMembers().isEmpty()
+                && standbys.stream().filter(Standby::canTakeOver).count() > 1;
     }
 
     /** Returns the largest difference between the clock of the primary and that of a member. */
     public long clockDifferenceSeconds() {
         return standbys.stream()
-                .mapToLong(standby -> standby.member() == null ? 0 : standby.member().clockDifferenceSeconds())
+                .mapToLong(standby ->
+                        standby.member() == null ? 0 : standby.member().clockDifferenceSeconds())
                 .max()
                 .orElse(0);
     }
@@ -195,6 +208,7 @@ public record CatalogueServer(
     }
 
     public CatalogueServer withStandbys(List<Standby> others) {
-        return new CatalogueServer(databases, host, address, folder, sizeBytes, freeBytes, quorum, wantedStandbys, others);
+        return new CatalogueServer(
+                databases, host, address, folder, sizeBytes, freeBytes, quorum, wantedStandbys, others);
     }
 }

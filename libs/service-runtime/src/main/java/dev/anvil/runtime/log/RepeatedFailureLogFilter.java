@@ -1,16 +1,14 @@
 package dev.anvil.runtime.log;
 
-import java.util.stream.Stream;
-import java.util.Objects;
-import java.sql.SQLTransientConnectionException;
-import java.sql.SQLException;
-import dev.anvil.runtime.failure.ServiceFailure;
-import dev.anvil.runtime.failure.RefusalReason;
-import dev.anvil.model.FailureMessage;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import dev.anvil.model.FailureMessage;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,8 +17,10 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
@@ -141,9 +141,11 @@ public final class RepeatedFailureLogFilter extends TurboFilter {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
                 .anyMatch(cause -> switch (cause) {
-                    case ServiceFailure refusal -> refusal.is(RefusalReason.NO_PRIMARY) || refusal.is(RefusalReason.CATALOGUE_AWAY);
+                    case ServiceFailure refusal ->
+                        refusal.is(RefusalReason.NO_PRIMARY) || refusal.is(RefusalReason.CATALOGUE_AWAY);
                     case SQLTransientConnectionException _ -> true;
-                    case SQLException sql -> LOST_SESSION.matcher(String.valueOf(sql.getSQLState())).matches();
+                    case SQLException sql ->
+                        LOST_SESSION.matcher(String.valueOf(sql.getSQLState())).matches();
                     default -> false;
                 });
     }

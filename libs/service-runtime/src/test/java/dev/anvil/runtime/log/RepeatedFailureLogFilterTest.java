@@ -1,14 +1,14 @@
 package dev.anvil.runtime.log;
 
-import dev.anvil.runtime.failure.RefusalReason;
-import java.sql.SQLException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.anvil.runtime.failure.RefusalReason;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,9 +39,8 @@ class RepeatedFailureLogFilterTest {
                 .hasSize(1);
         assertThat(log.list).hasSizeBetween(9, 11);
         assertThat(log.list.get(1).getFormattedMessage())
-                .isEqualTo(
-                        "Region eu cannot be relayed (IOException, 60 times since the last line; first logged at"
-                                + " 2026-01-02T00:00:00Z)");
+                .isEqualTo("Region eu cannot be relayed (IOException, 60 times since the last line; first logged at"
+                        + " 2026-01-02T00:00:00Z)");
     }
 
     @Test
