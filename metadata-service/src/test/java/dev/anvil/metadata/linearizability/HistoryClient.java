@@ -2,8 +2,9 @@ package dev.anvil.metadata.linearizability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.KeyHistory;
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.metadata.linearizability.KeyHistory.Step;
+import dev.anvil.testkit.KeyHistory.Step;
 import dev.anvil.metadata.linearizability.Keys.Change;
 import dev.anvil.metadata.linearizability.Keys.Place;
 import dev.anvil.runtime.failure.ServiceFailure;

@@ -2,6 +2,7 @@ package dev.anvil.metadata.linearizability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.KeyHistory;
 import dev.anvil.metadata.linearizability.Keys.Place;
 import java.util.ArrayList;
 import java.util.List;

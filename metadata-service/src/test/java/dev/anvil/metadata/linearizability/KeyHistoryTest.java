@@ -3,7 +3,8 @@ package dev.anvil.metadata.linearizability;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.metadata.linearizability.KeyHistory.Step;
+import dev.anvil.testkit.KeyHistory;
+import dev.anvil.testkit.KeyHistory.Step;
 import org.junit.jupiter.api.Test;
 
 /** Tests the checker with valid and invalid histories. */

@@ -30,11 +30,11 @@ final class ClusterNode implements Suite {
     private final Path data;
     private final List<String> prefix;
     private final List<String> options;
-    private final String clusterAddress;
+    private final String address;
     private final Map<String, String> environment;
     private Path checkout = Checkout.root();
     private @Nullable Instance instance;
-    private Map<String, String> env = Map.of();
+    private volatile Map<String, String> env = Map.of();
     private @Nullable GatewayConnection server;
 
     ClusterNode(Path data, Map<String, String> environment, String... more) {
@@ -43,10 +43,15 @@ final class ClusterNode implements Suite {
 
     /** @param prefix the command that runs a program at the node's address */
     ClusterNode(Path data, Map<String, String> environment, String address, List<String> prefix, String... more) {
+        this(data, environment, address, prefix, Instance.withFreePorts(address, more));
+    }
+
+    /** @param options all options of {@code anvil up}; without any, the node has the default ports */
+    ClusterNode(Path data, Map<String, String> environment, String address, List<String> prefix, List<String> options) {
         this.data = data;
+        this.address = address;
         this.prefix = List.copyOf(prefix);
-        this.options = Instance.withFreePorts(address, more);
-        this.clusterAddress = options.get(options.indexOf("--cluster") + 1);
+        this.options = List.copyOf(options);
         this.environment = new HashMap<>(environment);
         this.environment.putIfAbsent("ANVIL_JAVA_OPTS", JAVA_OPTS);
         this.environment.putIfAbsent("ENABLE_MDNS", "false");
@@ -54,7 +59,7 @@ final class ClusterNode implements Suite {
     }
 
     String clusterAddress() {
-        return clusterAddress;
+        return options.get(options.indexOf("--cluster") + 1);
     }
 
     Path data() {
@@ -73,11 +78,23 @@ final class ClusterNode implements Suite {
 
     /** Starts the node without waiting until it is ready. */
     ClusterNode launch() {
-        List<String> command = new ArrayList<>(prefix);
-        command.addAll(List.of(checkout.resolve("anvil").toString(), "up", "--data", data.toString()));
+        List<String> command = command("up");
         command.addAll(options);
         instance = Instance.launch(command, data, environment);
         return this;
+    }
+
+    /** Runs the command {@code anvil} at the address of the node, which need not have been started. */
+    Tool.Outcome run(String... arguments) {
+        return new Tool(Checkout.root(), environment).run(command(arguments));
+    }
+
+    private List<String> command(String... arguments) {
+        List<String> command = new ArrayList<>(prefix);
+        command.add(checkout.resolve("anvil").toString());
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("--data", data.toString()));
+        return command;
     }
 
     private Instance instance() {
@@ -137,6 +154,21 @@ final class ClusterNode implements Suite {
     @Override
     public Map<String, String> env() {
         return env;
+    }
+
+    @Override
+    public URI s3Endpoint() {
+        return fromOutside(Suite.super.s3Endpoint());
+    }
+
+    @Override
+    public URI apiEndpoint() {
+        return fromOutside(Suite.super.apiEndpoint());
+    }
+
+    /** The endpoints in {@code anvil.env} are meant for programs on the machine of the node. */
+    private URI fromOutside(URI endpoint) {
+        return URI.create(endpoint.toString().replace("127.0.0.1", address));
     }
 
     @Override

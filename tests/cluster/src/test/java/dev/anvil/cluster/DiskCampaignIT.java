@@ -73,14 +73,11 @@ class DiskCampaignIT {
     private boolean mounted;
     private List<LoopDisk> standbyDisks = List.of();
 
-    /** The images are in memory, so that the flushes of other tests do not slow these disks down. */
     @BeforeEach
     void mountFolder(@TempDir Path temporary) {
         Machine.assumeLoopDevices();
         folder = temporary;
-        new Tool(Checkout.root(), Map.of())
-                .run("mount", "-t", "tmpfs", "anvil-test", folder.toString())
-                .succeeded();
+        LoopDisk.mountMemory(folder);
         mounted = true;
     }
 
@@ -90,10 +87,7 @@ class DiskCampaignIT {
             machines.forEach(Machine::close);
         } finally {
             if (mounted) {
-                // The kernel releases the images of loop devices in the background.
-                new Tool(Checkout.root(), Map.of())
-                        .run("umount", "--lazy", folder.toString())
-                        .succeeded();
+                LoopDisk.unmountMemory(folder);
             }
         }
     }
@@ -169,7 +163,7 @@ class DiskCampaignIT {
         machines.add(new Machine(folder, "first", 6, SETTINGS, "--init-cluster"));
         first().start();
         awaitFullRedundancy();
-        return new RecordedLoad(node(), random);
+        return new RecordedLoad(this::node, random, Duration.ZERO);
     }
 
     private void bringAbout(Situation situation, RecordedLoad load, Random random) {

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @RunsIn(Level.NODES)
 class JoinIT {
-    private static final List<String> PORTS = List.of("tcp 9000", "tcp 50051", "udp 7443");
     private static final Pattern COMMAND = Pattern.compile("anvil join (anvil-[\\w-]+)");
     private static final Pattern SIGN_IN_LINK = Pattern.compile("(http://[^/]+)/sign-in/link\\?(\\S+)");
     private static final String JAVA_OPTS = "-Xmx192m -Xms32m -XX:MaxDirectMemorySize=96m -XX:TieredStopAtLevel=1";
@@ -66,8 +65,8 @@ class JoinIT {
         Path object = Files.write(folder.resolve("object"), RandomBytes.of(1, 3 << 20));
         Path copy = folder.resolve("copy");
         try (Namespaces machines = Namespaces.of(2)) {
-            machines.protect(0, PORTS);
-            machines.protect(1, PORTS.subList(0, 1));
+            machines.protect(0, Namespaces.PORTS);
+            machines.protect(1, Namespaces.PORTS.subList(0, 1));
             try {
                 anvil(machines, 0, "up", "--detach").succeeded();
                 anvil(machines, 0, "bucket", "create", "shared").succeeded();
@@ -83,7 +82,7 @@ class JoinIT {
                 assertThat(refused.output()).contains("50051/tcp, 7443/udp", "firewall");
                 assertThat(Path.of(data(1))).doesNotExist();
 
-                machines.protect(1, PORTS);
+                machines.protect(1, Namespaces.PORTS);
                 assertThat(anvil(machines, 1, "join", invitation.group(1))
                                 .succeeded()
                                 .output())

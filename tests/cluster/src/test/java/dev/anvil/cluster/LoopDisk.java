@@ -2,6 +2,7 @@ package dev.anvil.cluster;
 
 import static org.awaitility.Awaitility.await;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.testkit.Tool;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Map;
 /** An ext4 file system in a file, which can lose power, die and be replaced. Requires root and loop devices. */
 final class LoopDisk {
     private static final Tool TOOL = new Tool(Path.of("/"), Map.of());
+    private static final String SIZE = "4G";
 
     /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH, with which xfstests simulates a power failure. */
     private static final String SHUT_DOWN = """
@@ -23,11 +25,22 @@ final class LoopDisk {
     private final Path folder;
     private boolean mounted;
     private boolean dead;
+    private boolean hanging;
 
     LoopDisk(Path image, Path folder) {
         this.image = image;
         this.folder = folder;
         replace();
+    }
+
+    /** Images in memory are not slowed down by the flushes of other tests. */
+    static void mountMemory(Path images) {
+        TOOL.run("mount", "--mkdir", "-t", "tmpfs", "anvil-test", images.toString()).succeeded();
+    }
+
+    /** The kernel releases the images of loop devices in the background. */
+    static void unmountMemory(Path images) {
+        TOOL.run("umount", "--lazy", images.toString()).succeeded();
     }
 
     /** Discards all that was not synced. Every further access fails until the disk is mounted again. */
@@ -50,10 +63,38 @@ final class LoopDisk {
         return dead;
     }
 
+    /** Takes all free space, as another program might. */
+    void fill() {
+        assertThat(TOOL.run("env", "LC_ALL=C", "fallocate", "-l", SIZE, filler()).output()).contains("No space left");
+    }
+
+    void free() {
+        TOOL.run("rm", filler()).succeeded();
+    }
+
+    private String filler() {
+        return folder.resolve("filler").toString();
+    }
+
+    /** Makes all writes wait, without an error. */
+    void hang() {
+        // Otherwise the command would stop the file system that contains the mount point.
+        assertThat(mounted).isTrue();
+        TOOL.run("fsfreeze", "--freeze", folder.toString()).succeeded();
+        hanging = true;
+    }
+
+    void resume() {
+        if (hanging) {
+            TOOL.run("fsfreeze", "--unfreeze", folder.toString()).succeeded();
+            hanging = false;
+        }
+    }
+
     /** Makes this an empty disk. It must not be mounted. */
     void replace() {
         TOOL.run("rm", "-f", image.toString()).succeeded();
-        TOOL.run("mkfs.ext4", "-q", "-m0", "-Elazy_journal_init", image.toString(), "4G")
+        TOOL.run("mkfs.ext4", "-q", "-m0", "-Elazy_journal_init", image.toString(), SIZE)
                 .succeeded();
         dead = false;
     }

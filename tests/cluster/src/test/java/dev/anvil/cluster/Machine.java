@@ -3,6 +3,9 @@ package dev.anvil.cluster;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,13 +25,18 @@ final class Machine implements AutoCloseable {
 
     /** @param folder receives the images of the disks and the mount point of the system disk */
     Machine(Path folder, String name, int drives, Map<String, String> environment, String... options) {
-        Path data = folder.resolve(name).resolve("data");
-        disks.add(new LoopDisk(folder.resolve(name + "-system"), folder.resolve(name)));
+        this(folder, name, data -> new ClusterNode(data, environment, options));
+        Path data = node.data();
         for (int drive = 1; drive <= drives; drive++) {
             disks.add(new LoopDisk(folder.resolve(name + "-drive-" + drive), data.resolve("drives/drive-" + drive)));
         }
-        node = new ClusterNode(data, environment, options);
         node.set("ANVIL_DRIVES", String.valueOf(drives));
+    }
+
+    /** Creates a machine whose drives are folders on the system disk. */
+    Machine(Path folder, String name, Function<Path, ClusterNode> nodeWithData) {
+        disks.add(new LoopDisk(folder.resolve(name + "-system"), folder.resolve(name)));
+        node = nodeWithData.apply(folder.resolve(name).resolve("data"));
     }
 
     static void assumeLoopDevices() {
@@ -61,14 +69,31 @@ final class Machine implements AutoCloseable {
     }
 
     void start() {
+        launch();
+        node.awaitReady();
+    }
+
+    void launch() {
         mount();
         node.launch();
         running = true;
-        node.awaitReady();
+    }
+
+    /** Sends a signal to all processes of PostgreSQL. Those that have ended meanwhile are no error. */
+    void signalPostgres(String signal) {
+        String ids = postgres().stream().map(server -> " " + server.pid()).collect(Collectors.joining());
+        assertThat(ids).as("the processes of PostgreSQL").isNotEmpty();
+        var _ = new Tool(Path.of("/"), Map.of()).run("bash", "-c", "kill -" + signal + ids);
+    }
+
+    private List<ProcessHandle> postgres() {
+        return ProcessHandle.allProcesses().filter(this::worksOnTheDisks).toList();
     }
 
     /** Ends all processes, discards all writes that they have not synced, and leaves the disks unmounted. */
     void cutPower() {
+        // A process that waits for a hanging disk cannot be killed.
+        disks.forEach(LoopDisk::resume);
         boolean wasRunning = running;
         if (wasRunning) {
             ProcessHandle.of(node.pid()).stream()
@@ -78,8 +103,7 @@ final class Machine implements AutoCloseable {
             running = false;
         }
         await("the servers of PostgreSQL have ended").until(() -> {
-            List<ProcessHandle> servers =
-                    ProcessHandle.allProcesses().filter(this::worksOnTheDisks).toList();
+            List<ProcessHandle> servers = postgres();
             servers.forEach(ProcessHandle::destroyForcibly);
             return servers.isEmpty();
         });
@@ -112,6 +136,10 @@ final class Machine implements AutoCloseable {
             // The process has ended.
             return false;
         }
+    }
+
+    String name() {
+        return systemDisk().folder().getFileName().toString();
     }
 
     @Override

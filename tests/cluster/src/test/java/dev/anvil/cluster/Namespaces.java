@@ -13,6 +13,9 @@ import java.util.Optional;
  * routes. Requires root.
  */
 final class Namespaces implements AutoCloseable {
+    /** The only ports that a node needs. */
+    static final List<String> PORTS = List.of("tcp 9000", "tcp 50051", "udp 7443");
+
     private static final Path ROOT = Path.of("/");
     private static final int FIRST_NODE = 11;
 
@@ -135,6 +138,12 @@ final class Namespaces implements AutoCloseable {
     private void block(int node, String address) {
         ip("-n", namespace(node), "route", "add", "blackhole", address + "/32");
         cuts.add(List.of("-n", namespace(node), "route", "del", "blackhole", address + "/32"));
+    }
+
+    /** Discards the packets from one node to another. Unlike with {@link #cut}, the sender gets no error. */
+    void drop(int from, int to) {
+        firewall(to, "-I", "INPUT", "-s", address(from), "-j", "DROP");
+        cuts.add(List.of("netns", "exec", namespace(to), "iptables", "-D", "INPUT", "-s", address(from), "-j", "DROP"));
     }
 
     void heal() {

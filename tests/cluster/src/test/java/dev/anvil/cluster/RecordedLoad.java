@@ -3,6 +3,7 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.concurrent.ConcurrentHashMap;
 import dev.anvil.testkit.Suite;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -90,11 +91,29 @@ final class RecordedLoad implements AutoCloseable {
         }
     }
 
-    private final ClusterNode node;
-    private final S3Client writer;
-    private final S3Client reader;
-    private final IamClient iam;
-    private final SignedRequests requests;
+    /** The connections to one node. */
+    private record Gateway(S3Client writer, S3Client reader, IamClient iam, SignedRequests requests) {
+        static Gateway of(ClusterNode node) {
+            IamClient iam = IamClient.builder()
+                .endpointOverride(node.s3Endpoint())
+                .region(Region.of(node.region()))
+                .credentialsProvider(node.keys().provider())
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .overrideConfiguration(c -> c.retryStrategy(DefaultRetryStrategy.doNotRetry()))
+                .build();
+return new Gateway(ClientWithoutRetries.of(node), node.client(), iam, new SignedRequests(node));
+        }
+
+        void close() {
+            try (writer; reader; iam) {
+                requests .close();
+            }
+        }
+    }
+
+    private final Supplier<ClusterNode> nodes;
+    private final Duration pause;
+    private final Map<ClusterNode, Gateway> gateways = new ConcurrentHashMap<>();
     private final List<Client> clients;
     private final Queue<Fact> facts = new ConcurrentLinkedQueue<>();
     private final AtomicInteger acknowledged = new AtomicInteger();
@@ -103,20 +122,15 @@ final class RecordedLoad implements AutoCloseable {
     private volatile boolean running;
     private volatile String lastFailure = "none";
 
-    RecordedLoad(ClusterNode node, Random random) {
-        this.node = node;
-        writer = ClientWithoutRetries.of(node);
-        reader = node.client();
-        requests = new SignedRequests(node);
-        iam = IamClient.builder()
-                .endpointOverride(node.s3Endpoint())
-                .region(Region.of(node.region()))
-                .credentialsProvider(node.keys().provider())
-                .httpClientBuilder(UrlConnectionHttpClient.builder())
-                .overrideConfiguration(c -> c.retryStrategy(DefaultRetryStrategy.doNotRetry()))
-                .build();
-        reader.createBucket(b -> b.bucket(VERSIONED));
-        reader.putBucketVersioning(
+    /**
+     * @param nodes chooses the node for each request
+     * @param pause of each client between its changes
+     */
+    RecordedLoad(Supplier<ClusterNode> nodes, Random random, Duration pause) {
+        this.nodes = nodes;
+        this.pause = pause;
+        reader().createBucket(b -> b.bucket(VERSIONED));
+        reader().putBucketVersioning(
                 b -> b.bucket(VERSIONED).versioningConfiguration(v -> v.status(BucketVersioningStatus.ENABLED)));
         clients = IntStream.range(0, CLIENTS)
                 .mapToObj(i -> new Client("client-" + i, new Random(random.nextLong())))
@@ -144,6 +158,10 @@ final class RecordedLoad implements AutoCloseable {
             // This throws the failure that has ended the client.
             stop();
         }
+    }
+
+    int acknowledged() {
+        return acknowledged.get();
     }
 
     void awaitFailure() {
@@ -174,12 +192,23 @@ final class RecordedLoad implements AutoCloseable {
 
     @Override
     public void close() {
-        try (writer;
-                reader;
-                iam;
-                requests) {
+        try {
             stop();
+        } finally {
+            gateways.values().forEach(Gateway::close);
         }
+    }
+
+    private Gateway gateway() {
+        return gateways.computeIfAbsent(nodes.get(), Gateway::of);
+    }
+
+    private S3Client writer() {
+        return gateway().writer();
+    }
+
+    private S3Client reader() {
+        return gateway().reader();
     }
 
     private Fact record(String name, String value, Supplier<String> read) {
@@ -191,7 +220,7 @@ final class RecordedLoad implements AutoCloseable {
     private String read(String bucket, String key, @Nullable String version) {
         try {
             return describe(
-                    reader.getObjectAsBytes(b -> b.bucket(bucket).key(key).versionId(version))
+                    reader().getObjectAsBytes(b -> b.bucket(bucket).key(key).versionId(version))
                             .asByteArrayUnsafe());
         } catch (NoSuchKeyException _) {
             return ABSENT;
@@ -219,7 +248,7 @@ final class RecordedLoad implements AutoCloseable {
         Client(String bucket, Random random) {
             this.bucket = bucket;
             this.random = random;
-            reader.createBucket(b -> b.bucket(bucket));
+            reader().createBucket(b -> b.bucket(bucket));
         }
 
         void work() {
@@ -227,6 +256,7 @@ final class RecordedLoad implements AutoCloseable {
                 try {
                     change(bucket + "-" + ++step);
                     acknowledged.incrementAndGet();
+LockSupport.parkNanos(pause.toNanos());
                 } catch (AwsServiceException | SdkClientException | UncheckedIOException | StatusRuntimeException e) {
                     if (e instanceof AwsServiceException refusal && refusal.statusCode() < 500) {
                         throw e;
@@ -280,24 +310,24 @@ final class RecordedLoad implements AutoCloseable {
             ServerSideEncryption encryption = random.nextInt(4) == 0 ? ServerSideEncryption.AES256 : null;
             object.change(
                     describe(content),
-                    () -> writer.putObject(
+                    () -> writer().putObject(
                             b -> b.bucket(bucket).key(object.name).serverSideEncryption(encryption),
                             RequestBody.fromBytes(content)));
         }
 
         private void delete(Fact object) {
             object.change(
-                    ABSENT, () -> writer.deleteObject(b -> b.bucket(bucket).key(object.name)));
+                    ABSENT, () -> writer().deleteObject(b -> b.bucket(bucket).key(object.name)));
         }
 
         private void upload(Fact object, byte[] content) {
-            String upload = writer.createMultipartUpload(b -> b.bucket(bucket).key(object.name))
+            String upload = writer().createMultipartUpload(b -> b.bucket(bucket).key(object.name))
                     .uploadId();
             List<CompletedPart> parts = new ArrayList<>();
             for (int start = 0; start < content.length; start += MIN_PART_BYTES) {
                 int number = parts.size() + 1;
                 byte[] part = Arrays.copyOfRange(content, start, Math.min(content.length, start + MIN_PART_BYTES));
-                String etag = writer.uploadPart(
+                String etag = writer().uploadPart(
                                 b -> b.bucket(bucket)
                                         .key(object.name)
                                         .uploadId(upload)
@@ -308,20 +338,20 @@ final class RecordedLoad implements AutoCloseable {
             }
             object.change(
                     describe(content),
-                    () -> writer.completeMultipartUpload(b ->
+                    () -> writer().completeMultipartUpload(b ->
                             b.bucket(bucket).key(object.name).uploadId(upload).multipartUpload(u -> u.parts(parts))));
         }
 
         private void putVersion() {
             byte[] content = content();
-            String version = writer.putObject(b -> b.bucket(VERSIONED).key(bucket), RequestBody.fromBytes(content))
+            String version = writer().putObject(b -> b.bucket(VERSIONED).key(bucket), RequestBody.fromBytes(content))
                     .versionId();
             record("the version " + version, describe(content), () -> read(VERSIONED, bucket, version));
         }
 
         private void createSnapshot(String name) {
             try {
-                SignedRequests.Response response = requests.call(bucket, "CreateSnapshot", Map.of("name", name));
+                SignedRequests.Response response = gateway().requests().call(bucket, "CreateSnapshot", Map.of("name", name));
                 if (response.status() >= 500) {
                     throw new IOException(response.text());
                 }
@@ -339,27 +369,27 @@ final class RecordedLoad implements AutoCloseable {
         }
 
         private void createBucket(String name) {
-            writer.createBucket(b -> b.bucket(name));
+            writer().createBucket(b -> b.bucket(name));
             Tag tag = Tag.builder().key("name").value(name).build();
-            writer.putBucketTagging(b -> b.bucket(name).tagging(t -> t.tagSet(tag)));
+            writer().putBucketTagging(b -> b.bucket(name).tagging(t -> t.tagSet(tag)));
             record(
                     "the tag of the bucket " + name,
                     name,
-                    () -> reader.getBucketTagging(b -> b.bucket(name))
+                    () -> reader().getBucketTagging(b -> b.bucket(name))
                             .tagSet()
                             .getFirst()
                             .value());
         }
 
         private void createUser(String name) {
-            iam.createUser(b -> b.userName(name));
-            iam.putUserPolicy(b -> b.userName(name).policyName("read").policyDocument(READ_EVERYTHING));
-            AccessKey key = iam.createAccessKey(b -> b.userName(name)).accessKey();
+            gateway().iam().createUser(b -> b.userName(name));
+            gateway().iam().putUserPolicy(b -> b.userName(name).policyName("read").policyDocument(READ_EVERYTHING));
+            AccessKey key = gateway().iam().createAccessKey(b -> b.userName(name)).accessKey();
             Suite.Keys keys = new Suite.Keys(key.accessKeyId(), key.secretAccessKey());
             record(
                     "the versioning that the user " + name + " reads",
                     "Enabled",
-                    () -> reader.getBucketVersioning(b -> b.bucket(VERSIONED)
+                    () -> reader().getBucketVersioning(b -> b.bucket(VERSIONED)
                                     .overrideConfiguration(c -> c.credentialsProvider(keys.provider())))
                             .statusAsString());
         }
@@ -370,7 +400,7 @@ final class RecordedLoad implements AutoCloseable {
                 setting = record(
                         webhook,
                         ABSENT,
-                        () -> node.administration().settings().stream()
+                        () -> nodes.get().administration().settings().stream()
                                 .filter(stored -> stored.name().equals(webhook))
                                 .map(stored -> String.valueOf(stored.fields().get("url")))
                                 .findAny()
@@ -378,7 +408,7 @@ final class RecordedLoad implements AutoCloseable {
             }
             String webhook = setting.name;
             String url = "http://127.0.0.1:1/" + name;
-            setting.change(url, () -> node.administration().putSetting(webhook, Map.of("url", url)));
+            setting.change(url, () -> nodes.get().administration().putSetting(webhook, Map.of("url", url)));
         }
     }
 }

@@ -14,13 +14,17 @@ final class Waiting {
     private Waiting() {}
 
     static Duration until(String what, Duration bound, BooleanSupplier condition) {
+        return until(what, bound, PAUSE, condition);
+    }
+
+    static Duration until(String what, Duration bound, Duration pause, BooleanSupplier condition) {
         long begun = System.nanoTime();
         long end = begun + bound.multipliedBy(TIMEOUT).toNanos();
         while (!holds(condition)) {
             if (System.nanoTime() > end) {
                 throw new AssertionError(what + ": not within " + bound.multipliedBy(TIMEOUT));
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(pause.toNanos());
         }
         Duration taken = Duration.ofNanos(System.nanoTime() - begun);
         System.out.println(what + ": " + taken.toMillis() + " ms");

@@ -1,4 +1,4 @@
-package dev.anvil.metadata.linearizability;
+package dev.anvil.testkit;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * which every operation takes effect at one time between its call and its answer. An operation without an answer takes
  * effect at some time after its call, or never (Wing and Gong).
  */
-final class KeyHistory {
+public final class KeyHistory {
     private static final AtomicLong CLOCK = new AtomicLong();
     private static final long NEVER = Long.MAX_VALUE;
     private static final int MAX_STATES = 2_000_000;
@@ -30,24 +30,24 @@ final class KeyHistory {
      * present; null: any
      * @param value the value afterwards; null: unchanged. An empty text means that there is no object
      */
-    record Step(
+    public record Step(
             @Nullable String expected,
             boolean refused,
             @Nullable String value,
             boolean certain) {
-        static Step read(String value) {
+        public static Step read(String value) {
             return new Step(value, false, null, true);
         }
 
-        static Step write(@Nullable String expected, String value) {
+        public static Step write(@Nullable String expected, String value) {
             return new Step(expected, false, value, true);
         }
 
-        static Step maybeWrite(@Nullable String expected, String value) {
+        public static Step maybeWrite(@Nullable String expected, String value) {
             return new Step(expected, false, value, false);
         }
 
-        static Step refusedWrite(String expected) {
+        public static Step refusedWrite(String expected) {
             return new Step(expected, true, null, true);
         }
 
@@ -66,20 +66,20 @@ final class KeyHistory {
     private final List<Done> steps = new ArrayList<>();
 
     /** A step without an answer yet. */
-    final class Open {
+    public final class Open {
         private final long began = CLOCK.incrementAndGet();
 
-        void end(Step step) {
+        public void end(Step step) {
             add(new Done(step, began, CLOCK.incrementAndGet()));
         }
 
         /** Records that there will be no answer. */
-        void unknown(Step step) {
+        public void unknown(Step step) {
             add(new Done(step, began, NEVER));
         }
     }
 
-    Open begin() {
+    public Open begin() {
         return new Open();
     }
 
@@ -87,16 +87,16 @@ final class KeyHistory {
         steps.add(done);
     }
 
-    synchronized int size() {
+    public synchronized int size() {
         return steps.size();
     }
 
     /** Returns the number of steps without an answer. */
-    synchronized int unknown() {
+    public synchronized int unknown() {
         return (int) steps.stream().filter(done -> !done.step().certain()).count();
     }
 
-    synchronized void requireAnOrder(String name) {
+    public synchronized void requireAnOrder(String name) {
         // The search is as deep as the history is long.
         CompletableFuture<Boolean> found = CompletableFuture.supplyAsync(
                 () -> new Search().continues(new State(new BitSet(), ""), new BitSet()),

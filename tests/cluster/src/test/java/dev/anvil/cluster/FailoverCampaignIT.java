@@ -1,0 +1,213 @@
+package dev.anvil.cluster;
+
+import static org.awaitility.Awaitility.await;
+import java.util.TreeMap;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.SeededTest;
+import dev.anvil.testkit.TimingSensitive;
+import dev.anvil.testkit.TooSlow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.s3.S3Client;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests three joined machines through S3, in the manner of <a href="https://jepsen.io">Jepsen</a>. While one fault
+ * follows the other, the history of {@link HotKeys} must be linearizable, a {@link RecordedLoad} must lose nothing, and
+ * a {@link PauseMeter} measures how long the other machines do not serve. The seed determines the faults and their
+ * order, but not the moment at which a fault meets a request.
+ */
+@RunsIn(Level.FAILOVERS)
+class FailoverCampaignIT {
+    /** New clusters are started for this long, and each suffers all faults. */
+    private static final Duration LENGTH = Duration.ofMinutes(Integer.getInteger("anvil.failovers.minutes", 0));
+
+    /** Names of faults, separated by commas, instead of all of them in a random order. */
+    private static final String CHOSEN_FAULTS = System.getProperty("anvil.failovers.faults", "");
+
+    /** At full speed, the clients would leave a small machine no time for its three nodes. */
+    private static final Duration CLIENT_PAUSE = Duration.ofMillis(Integer.getInteger("anvil.failovers.pause-millis", 150));
+
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+    private static final Duration MAX_PLANNED_PAUSE = Duration.ofSeconds(2);
+
+    /** A fault lasts until the others have served this many rounds, which takes longer than a lease. */
+    private static final int ROUNDS_WITH_FAULT = 20;
+
+    private static final int ROUNDS_WITHOUT_FAULT = 4;
+
+    /** @param errors those that an SDK has seen on the other machines, despite its retries */
+    private record Result(MachineFault fault, Duration pause, Duration pauseAtReturn, List<String> errors) {}
+
+    private final List<Result> results = new ArrayList<>();
+    private final List<String> wrongAnswers = new ArrayList<>();
+    private int answers;
+    private int unknownWrites;
+    private int changes;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    @RunsIn(Level.CI)
+    void threeNodesSurviveTheLossOfTheFirstAndAPartitionOfThePrimary() {
+        Random random = Seed.random();
+        withCluster(random, cluster -> {
+            suffer(cluster, MachineFault.POWER_FAILURE, cluster.machines().getFirst(), random);
+            suffer(cluster, MachineFault.PARTITION, cluster.primary(), random);
+        });
+    }
+
+    @SeededTest
+    @TimingSensitive("It limits the pauses of failovers")
+    void anyMachineMayFailInAnyWay(long seed) {
+        Random random = new Random(seed);
+        long began = System.nanoTime();
+        try {
+            // The primary is the hardest case, so even the shortest run gives it every fault.
+            withCluster(random, cluster -> sufferAll(cluster, cluster::primary, random));
+            while (System.nanoTime() - began < LENGTH.toNanos()) {
+                withCluster(random, cluster -> sufferAll(cluster, () -> cluster.machines().get(random.nextInt(3)), random));
+            }
+        } finally {
+            printTable();
+        }
+        assertThat(results).filteredOn(result -> result.fault().isPlanned()).flatMap(Result::errors).isEmpty();
+        for (Result result : results) {
+            MachineFault fault = result.fault();
+            if (fault != MachineFault.POWER_FAILURE_OF_ALL) {
+                TooSlow.assertAtMost("The pause of " + fault, result.pause(), fault.isPlanned() ? MAX_PLANNED_PAUSE : MAX_PAUSE);
+            }
+            TooSlow.assertAtMost("The pause after " + fault, result.pauseAtReturn(), MAX_PAUSE);
+        }
+    }
+
+    @Test
+    void theCheckNoticesStaleReadsWithoutTheLease() throws IOException {
+        try (JoinedCluster cluster = new JoinedCluster(folder, LeaseRemovingAgent.javaOption(folder))) {
+            startTwoMachines(cluster);
+            cluster.add();
+            cluster.awaitHealthy();
+            Machine primary = cluster.primary();
+            try (HotKeys keys = new HotKeys(cluster.machines(), "stale-", Seed.random(), CLIENT_PAUSE);
+                    PauseMeter others = new PauseMeter(cluster.except(primary))) {
+                var _ = others.awaitRounds(ROUNDS_WITH_FAULT);
+                cluster.cutOff(primary);
+                var _ = others.awaitRounds(ROUNDS_WITH_FAULT);
+                cluster.healNetwork();
+
+                assertThatThrownBy(() -> keys.requireLinearizable(List.of())).hasMessageContaining("is not linearizable");
+            }
+        }
+    }
+
+    /** The third machine joins under load. */
+    private void withCluster(Random random, Consumer<JoinedCluster> faults) {
+        try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
+            startTwoMachines(cluster);
+            try (RecordedLoad load = new RecordedLoad(cluster::nextNode, random, CLIENT_PAUSE.multipliedBy(8))) {
+                load.awaitChanges(8);
+                cluster.add();
+                cluster.awaitHealthy();
+
+                faults.accept(cluster);
+Waiting.until("shards are deleted", JoinedCluster.LIMIT, cluster::hasDeletedShards);
+
+                // A busy machine can cause a failover during these reads. A lost change would stay lost.
+await().atMost(JoinedCluster.LIMIT.multipliedBy(3)).untilAsserted(() -> assertThat(load.violations()).isEmpty());
+                changes += load.acknowledged();
+                System.out.println("Everything was read: " + load);
+            }
+            assertThat(cluster.ask("the sweep", node -> node.administration().sweepState()).halted())
+                    .as("deletions are halted")
+                    .isFalse();
+        }
+        assertThat(wrongAnswers).isEmpty();
+    }
+
+    private static void startTwoMachines(JoinedCluster cluster) {
+        try (S3Client s3 = cluster.add().node().client()) {
+            s3.createBucket(b -> b.bucket(HotKeys.BUCKET));
+        }
+        cluster.add();
+    }
+
+    private void sufferAll(JoinedCluster cluster, Supplier<Machine> victims, Random random) {
+        for (MachineFault fault : faults(random)) {
+            for (Machine victim : fault == MachineFault.PLANNED_STOP ? cluster.machines() : List.of(victims.get())) {
+                suffer(cluster, fault, victim, random);
+            }
+        }
+    }
+
+    private static List<MachineFault> faults(Random random) {
+        if (!CHOSEN_FAULTS.isEmpty()) {
+            return Stream.of(CHOSEN_FAULTS.split(",")).map(MachineFault::valueOf).toList();
+        }
+        List<MachineFault> all = Arrays.asList(MachineFault.values());
+        Collections.shuffle(all, random);
+        return all;
+    }
+
+    private void suffer(JoinedCluster cluster, MachineFault fault, Machine victim, Random random) {
+        String primary = cluster.primary().name();
+        try (HotKeys keys = new HotKeys(cluster.machines(), "fault-" + results.size() + "-", random, CLIENT_PAUSE);
+                PauseMeter others = new PauseMeter(cluster.except(victim))) {
+            var _ = others.awaitRounds(ROUNDS_WITHOUT_FAULT);
+            System.out.printf("%s %s of %s begins; the primary is %s%n", Instant.now(), fault, victim.name(), primary);
+            cluster.avoid(victim);
+            Runnable end = fault.begin(cluster, victim, random);
+            Duration pause = others.awaitRounds(ROUNDS_WITH_FAULT);
+            System.out.printf("%s %s ends after a pause of %s%n", Instant.now(), fault, seconds(pause));
+            end.run();
+            cluster.awaitHealthy();
+            results.add(new Result(fault, pause, others.awaitRounds(ROUNDS_WITHOUT_FAULT), others.errors()));
+
+            keys.requireLinearizable(cluster.machines());
+            keys.wrongAnswers().forEach(System.out::println);
+            wrongAnswers.addAll(keys.wrongAnswers());
+            answers += keys.answered();
+            unknownWrites += keys.unknownWrites();
+        }
+    }
+
+    /** The table is meant for docs/operations/availability.md. */
+    private void printTable() {
+        System.out.println("| fault | times | median pause | longest pause | longest at the return | errors in the SDK |");
+        System.out.println("| --- | --- | --- | --- | --- | --- |");
+        new TreeMap<>(results.stream().collect(Collectors.groupingBy(Result::fault))).forEach((fault, all) -> {
+            List<Duration> pauses = all.stream().map(Result::pause).sorted().toList();
+            System.out.printf("| %s | %d | %s | %s | %s | %d |%n",
+                    fault.description(),
+                    all.size(),
+                    seconds(pauses.get(pauses.size() / 2)),
+                    seconds(pauses.getLast()),
+                    seconds(Collections.max(all.stream().map(Result::pauseAtReturn).toList())),
+                    all.stream().mapToInt(result -> result.errors().size()).sum());
+        });
+        System.out.printf(Locale.ROOT,
+                "%d faults; %,d answers and %,d writes without one are linearizable; %,d other changes were kept%n",
+                results.size(), answers, unknownWrites, changes);
+    }
+
+    private static String seconds(Duration time) {
+        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
+    }
+}

@@ -1,0 +1,212 @@
+package dev.anvil.cluster;
+
+import java.util.ArrayList;
+import dev.anvil.testkit.Checkout;
+import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.testkit.Tool;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Machines that form a cluster through {@code invite} and {@code join}. Each has its own disk, clock and network
+ * namespace, with a firewall that opens only the three ports. Requires root.
+ */
+final class JoinedCluster implements AutoCloseable {
+    static final Duration LIMIT = Duration.ofMinutes(1);
+
+    /** The fourth is for the successor of a machine. */
+    private static final int ADDRESSES = 4;
+
+    private static final Pattern INVITATION = Pattern.compile("anvil join (\\S+)");
+
+    /** Shards are deleted early, so that a wrong deletion shows. The timeouts of failovers have their defaults. */
+    private static final Map<String, String> SETTINGS = Map.of(
+            "ANVIL_DATABASE_POOLSIZE", "16",
+            "ANVIL_HISTORY_RETENTION", "0s",
+            "ANVIL_RECLAIM_DELAY", "5s",
+            "ANVIL_STORAGE_SEGMENT_SIZE", "4MB",
+            "ANVIL_REBALANCE_SETTLE", "1s");
+
+    private final Path folder;
+    private final Path clockLibrary;
+    private final String javaOptions;
+    private final Namespaces network;
+
+    /** The number of each machine in the network, the oldest machine first. */
+    private final Map<Machine, Integer> addresses = new LinkedHashMap<>();
+
+    private final AtomicInteger requests = new AtomicInteger();
+    private volatile List<Machine> serving = List.of();
+    private int installed;
+    private String lastStatus = "";
+
+    /** The cluster has no machine yet. */
+    JoinedCluster(Path temporary, String javaOptions) {
+        Namespaces.obstacle().ifPresent(reason -> Assumptions.abort(reason));
+        Assumptions.assumeTrue(Tool.isInstalled("iptables"), "iptables is not installed");
+        Machine.assumeLoopDevices();
+        this.folder = temporary.resolve("machines");
+        this.clockLibrary = FaultyFiles.compile(temporary, "shifted_clock");
+        this.javaOptions = "-Xmx384m -XX:TieredStopAtLevel=1 " + javaOptions;
+        this.network = Namespaces.of(ADDRESSES);
+        LoopDisk.mountMemory(folder);
+    }
+
+    /** Starts the first machine, or lets a further one join. */
+    Machine add() {
+        int address = IntStream.range(0, ADDRESSES).filter(free -> !addresses.containsValue(free)).findFirst().orElseThrow();
+        network.protect(address, Namespaces.PORTS);
+        Machine machine = new Machine(folder, "node-" + ++installed,
+                data -> new ClusterNode(data, SETTINGS, network.address(address), network.prefix(address), List.of()));
+        addresses.put(machine, address);
+        shiftClock(machine, 0);
+        ClusterNode node = machine.node();
+        node.set("ANVIL_JAVA_OPTS", javaOptions);
+        node.set("ANVIL_NODE_NAME", machine.name());
+        node.set("LD_PRELOAD", clockLibrary.toString());
+        node.set("ANVIL_TEST_CLOCK", clock(machine).toString());
+        machine.mount();
+        if (serving.isEmpty()) {
+            node.set("ANVIL_NETWORK", network.address(address));
+        } else {
+            String output = serving.getFirst().node().run("admin", "nodes", "invite").succeeded().output();
+            Matcher invitation = INVITATION.matcher(output);
+            assertThat(invitation.find()).as(output).isTrue();
+            node.run("join", invitation.group(1), "--no-start").succeeded();
+        }
+        machine.start();
+        serving = Stream.concat(serving.stream(), Stream.of(machine)).toList();
+        return machine;
+    }
+
+    /** Switches a machine off for ever. The next one gets its address. */
+    void remove(Machine machine) {
+        avoid(machine);
+        machine.close();
+        addresses.remove(machine);
+    }
+
+    List<Machine> machines() {
+        return List.copyOf(addresses.keySet());
+    }
+
+    List<Machine> except(Machine machine) {
+        return machines().stream().filter(other -> !other.equals(machine)).toList();
+    }
+
+    /** Chooses the nodes in turn, like a load balancer. Thread-safe. */
+    ClusterNode nextNode() {
+        List<Machine> all = serving;
+        return all.get(Math.floorMod(requests.getAndIncrement(), all.size())).node();
+    }
+
+    /** Excludes a machine from {@link #nextNode} until the cluster is healthy again. */
+    void avoid(Machine machine) {
+        serving = except(machine);
+    }
+
+    /** Returns the machine that has the primary, according to the status. */
+    Machine primary() {
+        return ask("the primary", node -> {
+            String host = node.administration().redundancy().catalogue().getFirst().host();
+            return machines().stream().filter(machine -> machine.name().equals(host)).findAny().orElseThrow();
+        });
+    }
+
+    /** Repeats a request that fails, because a busy machine can cause a failover at any time. */
+    <T> T ask(String subject, Function<ClusterNode, T> request) {
+        return await(subject)
+                .atMost(LIMIT.multipliedBy(3))
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreExceptions()
+                .until(() -> request.apply(nextNode()), Objects::nonNull);
+    }
+
+    /** Waits until each node claims that the cluster survives the loss of a node. The next fault tests that claim. */
+    void awaitHealthy() {
+        Waiting.until("the cluster survives the loss of a node", LIMIT, Duration.ofSeconds(1),
+                () -> machines().stream().map(Machine::node).allMatch(this::reportsHealth));
+        serving = machines();
+    }
+
+    private boolean reportsHealth(ClusterNode node) {
+        RedundancyReport report = node.administration().redundancy();
+        Map<String, Long> nodes = node.counts();
+        String status = nodes + " " + report.text() + report.warnings().stream().map(RedundancyReport.Finding::title).toList();
+        if (!status.equals(lastStatus)) {
+            lastStatus = status;
+            System.out.println(Instant.now() + " " + status);
+        }
+        return nodes.getOrDefault("up", 0L) == addresses.size()
+                && report.nodes() >= 1
+                && report.catalogue().getFirst().synchronousStandbys() == 2;
+    }
+
+    /** Reads the metrics on the machines themselves, because the firewall protects their port. */
+    boolean hasDeletedShards() {
+        return addresses.entrySet().stream().anyMatch(machine -> {
+            List<String> command = new ArrayList<>(network.prefix(machine.getValue()));
+            command.addAll(List.of("curl", "--silent", "--noproxy", "*", machine.getKey().node().value("ANVIL_MANAGEMENT") + "/actuator/prometheus"));
+            return new Tool(Checkout.root(), Map.of()).run(command).output().contains("{outcome=\"done\",type=\"reclaim_blob\"}");
+        });
+    }
+
+    void drop(Machine from, Machine to) {
+        network.drop(Objects.requireNonNull(addresses.get(from)), Objects.requireNonNull(addresses.get(to)));
+    }
+
+    void cutLink(Machine first, Machine second) {
+        drop(first, second);
+        drop(second, first);
+    }
+
+    /** Clients still reach the machine. */
+    void cutOff(Machine machine) {
+        except(machine).forEach(other -> cutLink(machine, other));
+    }
+
+    void healNetwork() {
+        network.heal();
+    }
+
+    /** Sets how far the clock of a machine is ahead, for Anvil and for PostgreSQL. */
+    void shiftClock(Machine machine, int minutes) {
+        try {
+            // The processes have mapped the file, so it must never be truncated.
+            Files.write(clock(machine), new byte[] {(byte) minutes}, StandardOpenOption.CREATE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path clock(Machine machine) {
+        return folder.resolve(machine.name() + "-clock");
+    }
+
+    @Override
+    public void close() {
+        try (network) {
+            machines().forEach(Machine::close);
+        } finally {
+            LoopDisk.unmountMemory(folder);
+        }
+    }
+}
