@@ -2,12 +2,12 @@ package dev.anvil.metadata.linearizability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.testkit.KeyHistory;
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.testkit.KeyHistory.Step;
 import dev.anvil.metadata.linearizability.Keys.Change;
 import dev.anvil.metadata.linearizability.Keys.Place;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.testkit.KeyHistory;
+import dev.anvil.testkit.KeyHistory.Step;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.anvil.metadata.linearizability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.testkit.KeyHistory;
 import dev.anvil.metadata.linearizability.Keys.Place;
+import dev.anvil.testkit.KeyHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,9 @@
 package dev.anvil.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import java.util.TreeMap;
+
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
@@ -18,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -25,8 +28,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Tests three joined machines through S3, in the manner of <a href="https://jepsen.io">Jepsen</a>. While one fault
@@ -43,7 +44,8 @@ class FailoverCampaignIT {
     private static final String CHOSEN_FAULTS = System.getProperty("anvil.failovers.faults", "");
 
     /** At full speed, the clients would leave a small machine no time for its three nodes. */
-    private static final Duration CLIENT_PAUSE = Duration.ofMillis(Integer.getInteger("anvil.failovers.pause-millis", 150));
+    private static final Duration CLIENT_PAUSE =
+            Duration.ofMillis(Integer.getInteger("anvil.failovers.pause-millis", 150));
 
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
     private static final Duration MAX_PLANNED_PAUSE = Duration.ofSeconds(2);
@@ -69,7 +71,7 @@ class FailoverCampaignIT {
     @RunsIn(Level.CI)
     void threeNodesSurviveTheLossOfTheFirstAndAPartitionOfThePrimary() {
         Random random = Seed.random();
-        withCluster(random, cluster -> {
+        withCluster(random, false, cluster -> {
             suffer(cluster, MachineFault.POWER_FAILURE, cluster.machines().getFirst(), random);
             suffer(cluster, MachineFault.PARTITION, cluster.primary(), random);
         });
@@ -82,18 +84,25 @@ class FailoverCampaignIT {
         long began = System.nanoTime();
         try {
             // The primary is the hardest case, so even the shortest run gives it every fault.
-            withCluster(random, cluster -> sufferAll(cluster, cluster::primary, random));
+            withCluster(random, true, cluster -> sufferAll(cluster, cluster::primary, random));
             while (System.nanoTime() - began < LENGTH.toNanos()) {
-                withCluster(random, cluster -> sufferAll(cluster, () -> cluster.machines().get(random.nextInt(3)), random));
+                withCluster(
+                        random,
+                        true,
+                        cluster -> sufferAll(cluster, () -> cluster.machines().get(random.nextInt(3)), random));
             }
         } finally {
             printTable();
         }
-        assertThat(results).filteredOn(result -> result.fault().isPlanned()).flatMap(Result::errors).isEmpty();
+        assertThat(results)
+                .filteredOn(result -> result.fault().isPlanned())
+                .flatMap(Result::errors)
+                .isEmpty();
         for (Result result : results) {
             MachineFault fault = result.fault();
             if (fault != MachineFault.POWER_FAILURE_OF_ALL) {
-                TooSlow.assertAtMost("The pause of " + fault, result.pause(), fault.isPlanned() ? MAX_PLANNED_PAUSE : MAX_PAUSE);
+                TooSlow.assertAtMost(
+                        "The pause of " + fault, result.pause(), fault.isPlanned() ? MAX_PLANNED_PAUSE : MAX_PAUSE);
             }
             TooSlow.assertAtMost("The pause after " + fault, result.pauseAtReturn(), MAX_PAUSE);
         }
@@ -102,8 +111,8 @@ class FailoverCampaignIT {
     @Test
     void theCheckNoticesStaleReadsWithoutTheLease() throws IOException {
         try (JoinedCluster cluster = new JoinedCluster(folder, LeaseRemovingAgent.javaOption(folder))) {
-            startTwoMachines(cluster);
-            cluster.add();
+            startFirstMachine(cluster);
+            cluster.addTwo();
             cluster.awaitHealthy();
             Machine primary = cluster.primary();
             try (HotKeys keys = new HotKeys(cluster.machines(), "stale-", Seed.random(), CLIENT_PAUSE);
@@ -113,40 +122,48 @@ class FailoverCampaignIT {
                 var _ = others.awaitRounds(ROUNDS_WITH_FAULT);
                 cluster.healNetwork();
 
-                assertThatThrownBy(() -> keys.requireLinearizable(List.of())).hasMessageContaining("is not linearizable");
+                assertThatThrownBy(() -> keys.requireLinearizable(List.of()))
+                        .hasMessageContaining("is not linearizable");
             }
         }
     }
 
-    /** The third machine joins under load. */
-    private void withCluster(Random random, Consumer<JoinedCluster> faults) {
+    /** @param joinsUnderLoad takes longer, because the first fault has to wait for the rebalancing */
+    private void withCluster(Random random, boolean joinsUnderLoad, Consumer<JoinedCluster> faults) {
         try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
-            startTwoMachines(cluster);
+            startFirstMachine(cluster);
             try (RecordedLoad load = new RecordedLoad(cluster::nextNode, random, CLIENT_PAUSE.multipliedBy(8))) {
-                load.awaitChanges(8);
-                cluster.add();
+                if (joinsUnderLoad) {
+                    load.awaitChanges(8);
+                    cluster.add();
+                    cluster.add();
+                } else {
+                    cluster.addTwo();
+                }
                 cluster.awaitHealthy();
+                load.awaitChanges(8);
 
                 faults.accept(cluster);
-Waiting.until("shards are deleted", JoinedCluster.LIMIT, cluster::hasDeletedShards);
+                Waiting.until("shards are deleted", JoinedCluster.LIMIT, cluster::hasDeletedShards);
 
                 // A busy machine can cause a failover during these reads. A lost change would stay lost.
-await().atMost(JoinedCluster.LIMIT.multipliedBy(3)).untilAsserted(() -> assertThat(load.violations()).isEmpty());
+                await().atMost(JoinedCluster.LIMIT.multipliedBy(3))
+                        .untilAsserted(() -> assertThat(load.violations()).isEmpty());
                 changes += load.acknowledged();
                 System.out.println("Everything was read: " + load);
             }
-            assertThat(cluster.ask("the sweep", node -> node.administration().sweepState()).halted())
+            assertThat(cluster.ask("the sweep", node -> node.administration().sweepState())
+                            .halted())
                     .as("deletions are halted")
                     .isFalse();
         }
         assertThat(wrongAnswers).isEmpty();
     }
 
-    private static void startTwoMachines(JoinedCluster cluster) {
+    private static void startFirstMachine(JoinedCluster cluster) {
         try (S3Client s3 = cluster.add().node().client()) {
             s3.createBucket(b -> b.bucket(HotKeys.BUCKET));
         }
-        cluster.add();
     }
 
     private void sufferAll(JoinedCluster cluster, Supplier<Machine> victims, Random random) {
@@ -159,7 +176,9 @@ await().atMost(JoinedCluster.LIMIT.multipliedBy(3)).untilAsserted(() -> assertTh
 
     private static List<MachineFault> faults(Random random) {
         if (!CHOSEN_FAULTS.isEmpty()) {
-            return Stream.of(CHOSEN_FAULTS.split(",")).map(MachineFault::valueOf).toList();
+            return Stream.of(CHOSEN_FAULTS.split(","))
+                    .map(MachineFault::valueOf)
+                    .toList();
         }
         List<MachineFault> all = Arrays.asList(MachineFault.values());
         Collections.shuffle(all, random);
@@ -190,21 +209,28 @@ await().atMost(JoinedCluster.LIMIT.multipliedBy(3)).untilAsserted(() -> assertTh
 
     /** The table is meant for docs/operations/availability.md. */
     private void printTable() {
-        System.out.println("| fault | times | median pause | longest pause | longest at the return | errors in the SDK |");
+        System.out.println(
+                "| fault | times | median pause | longest pause | longest at the return | errors in the SDK |");
         System.out.println("| --- | --- | --- | --- | --- | --- |");
         new TreeMap<>(results.stream().collect(Collectors.groupingBy(Result::fault))).forEach((fault, all) -> {
             List<Duration> pauses = all.stream().map(Result::pause).sorted().toList();
-            System.out.printf("| %s | %d | %s | %s | %s | %d |%n",
+            System.out.printf(
+                    "| %s | %d | %s | %s | %s | %d |%n",
                     fault.description(),
                     all.size(),
                     seconds(pauses.get(pauses.size() / 2)),
                     seconds(pauses.getLast()),
-                    seconds(Collections.max(all.stream().map(Result::pauseAtReturn).toList())),
+                    seconds(Collections.max(
+                            all.stream().map(Result::pauseAtReturn).toList())),
                     all.stream().mapToInt(result -> result.errors().size()).sum());
         });
-        System.out.printf(Locale.ROOT,
+        System.out.printf(
+                Locale.ROOT,
                 "%d faults; %,d answers and %,d writes without one are linearizable; %,d other changes were kept%n",
-                results.size(), answers, unknownWrites, changes);
+                results.size(),
+                answers,
+                unknownWrites,
+                changes);
     }
 
     private static String seconds(Duration time) {

@@ -1,6 +1,8 @@
 package dev.anvil.cluster;
 
-import tools.jackson.databind.json.JsonMapper;
+import static dev.anvil.cluster.Attempt.ABSENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.anvil.cluster.SignedRequests.Response;
 import dev.anvil.testkit.KeyHistory;
 import dev.anvil.testkit.KeyHistory.Step;
@@ -20,8 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.DigestUtils;
-import static dev.anvil.cluster.Attempt.ABSENT;
-import static org.assertj.core.api.Assertions.assertThat;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Clients on every node, also on one that fails, which contend for a few keys. They never repeat a request, and record
@@ -65,7 +66,9 @@ final class HotKeys implements AutoCloseable {
         close();
         for (Machine machine : machines) {
             try (Client client = new Client(machine.node(), false, Seed.random())) {
-                Waiting.until(machine.name() + " returns the hot keys", JoinedCluster.LIMIT,
+                Waiting.until(
+                        machine.name() + " returns the hot keys",
+                        JoinedCluster.LIMIT,
                         () -> keys.stream().allMatch(key -> client.read("GET", key)));
             }
         }
@@ -120,7 +123,7 @@ final class HotKeys implements AutoCloseable {
                 case 2, 3 -> read("GET", key);
                 case 4 -> write("DELETE", key, null, ABSENT, NO_BODY);
                 case 5, 6 -> put(key, null);
-case 7 -> readSnapshot();
+                case 7 -> readSnapshot();
                 default -> put(key, seen.getOrDefault(key, ABSENT));
             }
         }
@@ -159,7 +162,9 @@ case 7 -> readSnapshot();
                 requireStatus(answer, 200, 404);
                 String value = answer.header("ETag", ABSENT).replace("\"", "");
                 if (method.equals("GET") && answer.status() == 200) {
-                    assertThat(DigestUtils.md5DigestAsHex(answer.http().body())).as("the content of " + key).isEqualTo(value);
+                    assertThat(DigestUtils.md5DigestAsHex(answer.http().body()))
+                            .as("the content of " + key)
+                            .isEqualTo(value);
                 }
                 open.end(Step.read(value));
                 seen.put(key, value);
@@ -175,7 +180,8 @@ case 7 -> readSnapshot();
             send("POST", BUCKET, "", "anvil-history=CreateSnapshot", fields).ifPresent(created -> {
                 requireStatus(created, 200);
                 list(BUCKET + "--at-" + name, reads);
-                send("POST", BUCKET, "", "anvil-history=DeleteSnapshot", fields).ifPresent(deleted -> requireStatus(deleted, 200));
+                send("POST", BUCKET, "", "anvil-history=DeleteSnapshot", fields)
+                        .ifPresent(deleted -> requireStatus(deleted, 200));
             });
         }
 
@@ -183,14 +189,16 @@ case 7 -> readSnapshot();
         private void list(String bucket, Map<String, KeyHistory.Open> reads) {
             send("GET", bucket, "", "list-type=2&prefix=" + prefix, NO_BODY).ifPresent(answer -> {
                 requireStatus(answer, 200);
-                Map<String, String> listed = LISTED.matcher(answer.text()).results()
+                Map<String, String> listed = LISTED.matcher(answer.text())
+                        .results()
                         .collect(Collectors.toMap(entry -> entry.group(1), entry -> entry.group(2)));
                 reads.forEach((key, open) -> open.end(Step.read(listed.getOrDefault(key, ABSENT))));
             });
         }
 
         /** Returns empty if the node is unavailable or full. */
-        private Optional<Response> send(String method, String bucket, String key, String query, byte[] body, String... headers) {
+        private Optional<Response> send(
+                String method, String bucket, String key, String query, byte[] body, String... headers) {
             try {
                 Response response = requests.send(method, bucket, key, query, body, headers);
                 if (response.status() != 503 && response.status() != 507) {

@@ -1,8 +1,10 @@
 package dev.anvil.cluster;
 
-import java.util.ArrayList;
-import dev.anvil.testkit.Checkout;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +25,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Machines that form a cluster through {@code invite} and {@code join}. Each has its own disk, clock and network
@@ -72,9 +73,23 @@ final class JoinedCluster implements AutoCloseable {
 
     /** Starts the first machine, or lets a further one join. */
     Machine add() {
-        int address = IntStream.range(0, ADDRESSES).filter(free -> !addresses.containsValue(free)).findFirst().orElseThrow();
+        return admit(launch());
+    }
+
+    /** Lets two machines join at the same time. */
+    void addTwo() {
+        List.of(launch(), launch()).forEach(this::admit);
+    }
+
+    private Machine launch() {
+        int address = IntStream.range(0, ADDRESSES)
+                .filter(free -> !addresses.containsValue(free))
+                .findFirst()
+                .orElseThrow();
         network.protect(address, Namespaces.PORTS);
-        Machine machine = new Machine(folder, "node-" + ++installed,
+        Machine machine = new Machine(
+                folder,
+                "node-" + ++installed,
                 data -> new ClusterNode(data, SETTINGS, network.address(address), network.prefix(address), List.of()));
         addresses.put(machine, address);
         shiftClock(machine, 0);
@@ -87,12 +102,21 @@ final class JoinedCluster implements AutoCloseable {
         if (serving.isEmpty()) {
             node.set("ANVIL_NETWORK", network.address(address));
         } else {
-            String output = serving.getFirst().node().run("admin", "nodes", "invite").succeeded().output();
+            String output = serving.getFirst()
+                    .node()
+                    .run("admin", "nodes", "invite")
+                    .succeeded()
+                    .output();
             Matcher invitation = INVITATION.matcher(output);
             assertThat(invitation.find()).as(output).isTrue();
             node.run("join", invitation.group(1), "--no-start").succeeded();
         }
-        machine.start();
+        machine.launch();
+        return machine;
+    }
+
+    private Machine admit(Machine machine) {
+        machine.node().awaitReady();
         serving = Stream.concat(serving.stream(), Stream.of(machine)).toList();
         return machine;
     }
@@ -126,8 +150,12 @@ final class JoinedCluster implements AutoCloseable {
     /** Returns the machine that has the primary, according to the status. */
     Machine primary() {
         return ask("the primary", node -> {
-            String host = node.administration().redundancy().catalogue().getFirst().host();
-            return machines().stream().filter(machine -> machine.name().equals(host)).findAny().orElseThrow();
+            String host =
+                    node.administration().redundancy().catalogue().getFirst().host();
+            return machines().stream()
+                    .filter(machine -> machine.name().equals(host))
+                    .findAny()
+                    .orElseThrow();
         });
     }
 
@@ -142,7 +170,10 @@ final class JoinedCluster implements AutoCloseable {
 
     /** Waits until each node claims that the cluster survives the loss of a node. The next fault tests that claim. */
     void awaitHealthy() {
-        Waiting.until("the cluster survives the loss of a node", LIMIT, Duration.ofSeconds(1),
+        Waiting.until(
+                "the cluster survives the loss of a node",
+                LIMIT,
+                Duration.ofSeconds(1),
                 () -> machines().stream().map(Machine::node).allMatch(this::reportsHealth));
         serving = machines();
     }
@@ -150,7 +181,10 @@ final class JoinedCluster implements AutoCloseable {
     private boolean reportsHealth(ClusterNode node) {
         RedundancyReport report = node.administration().redundancy();
         Map<String, Long> nodes = node.counts();
-        String status = nodes + " " + report.text() + report.warnings().stream().map(RedundancyReport.Finding::title).toList();
+        String status = nodes + " " + report.text()
+                + report.warnings().stream()
+                        .map(RedundancyReport.Finding::title)
+                        .toList();
         if (!status.equals(lastStatus)) {
             lastStatus = status;
             System.out.println(Instant.now() + " " + status);
@@ -164,8 +198,16 @@ final class JoinedCluster implements AutoCloseable {
     boolean hasDeletedShards() {
         return addresses.entrySet().stream().anyMatch(machine -> {
             List<String> command = new ArrayList<>(network.prefix(machine.getValue()));
-            command.addAll(List.of("curl", "--silent", "--noproxy", "*", machine.getKey().node().value("ANVIL_MANAGEMENT") + "/actuator/prometheus"));
-            return new Tool(Checkout.root(), Map.of()).run(command).output().contains("{outcome=\"done\",type=\"reclaim_blob\"}");
+            command.addAll(List.of(
+                    "curl",
+                    "--silent",
+                    "--noproxy",
+                    "*",
+                    machine.getKey().node().value("ANVIL_MANAGEMENT") + "/actuator/prometheus"));
+            return new Tool(Checkout.root(), Map.of())
+                    .run(command)
+                    .output()
+                    .contains("{outcome=\"done\",type=\"reclaim_blob\"}");
         });
     }
 

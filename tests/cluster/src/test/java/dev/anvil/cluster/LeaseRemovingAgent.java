@@ -40,13 +40,18 @@ public final class LeaseRemovingAgent implements ClassFileTransformer {
     }
 
     @Override
-    public byte @Nullable [] transform(ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
+    public byte @Nullable [] transform(
+            ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
         if (!"dev/anvil/failover/PrimaryTerm".equals(name)) {
             return null;
         }
         return ClassFile.of().transformClass(ClassFile.of().parse(bytes), (type, element) -> {
             if (element instanceof MethodModel method && method.methodName().equalsString("hasLease")) {
-                type.withMethodBody(method.methodName(), method.methodType(), method.flags().flagsMask(), code -> code.iconst_1().ireturn());
+                type.withMethodBody(
+                        method.methodName(),
+                        method.methodType(),
+                        method.flags().flagsMask(),
+                        code -> code.iconst_1().ireturn());
             } else {
                 type.with(element);
             }

@@ -1,8 +1,8 @@
 package dev.anvil.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.testkit.Tool;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +35,8 @@ final class LoopDisk {
 
     /** Images in memory are not slowed down by the flushes of other tests. */
     static void mountMemory(Path images) {
-        TOOL.run("mount", "--mkdir", "-t", "tmpfs", "anvil-test", images.toString()).succeeded();
+        TOOL.run("mount", "--mkdir", "-t", "tmpfs", "anvil-test", images.toString())
+                .succeeded();
     }
 
     /** The kernel releases the images of loop devices in the background. */
@@ -65,7 +66,9 @@ final class LoopDisk {
 
     /** Takes all free space, as another program might. */
     void fill() {
-        assertThat(TOOL.run("env", "LC_ALL=C", "fallocate", "-l", SIZE, filler()).output()).contains("No space left");
+        assertThat(TOOL.run("env", "LC_ALL=C", "fallocate", "-l", SIZE, filler())
+                        .output())
+                .contains("No space left");
     }
 
     void free() {

@@ -1,11 +1,9 @@
 package dev.anvil.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A node with a system disk for its data folder, and a disk of its own for each drive. */

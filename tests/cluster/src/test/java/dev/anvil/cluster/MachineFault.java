@@ -1,13 +1,14 @@
 package dev.anvil.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /** What can happen to a machine of a {@link JoinedCluster}. */
 enum MachineFault {
@@ -78,7 +79,10 @@ enum MachineFault {
                 };
             }
             case ONE_SIDED_PARTITION -> {
-                others.forEach(random.nextBoolean() ? other -> cluster.drop(other, victim) : other -> cluster.drop(victim, other));
+                others.forEach(
+                        random.nextBoolean()
+                                ? other -> cluster.drop(other, victim)
+                                : other -> cluster.drop(victim, other));
                 yield cluster::healNetwork;
             }
             case ONE_LINK -> {
@@ -105,12 +109,16 @@ enum MachineFault {
                 yield () -> {
                     cluster.remove(victim);
                     cluster.add();
-                    cluster.nextNode().run("admin", "nodes", "decommission", victim.name(), "--accept-loss").succeeded();
+                    cluster.nextNode()
+                            .run("admin", "nodes", "decommission", victim.name(), "--accept-loss")
+                            .succeeded();
                 };
             }
             case RETIREMENT -> {
                 ClusterNode successor = cluster.add().node();
-                successor.run("admin", "nodes", "drain", victim.name(), "--wait").succeeded();
+                successor
+                        .run("admin", "nodes", "drain", victim.name(), "--wait")
+                        .succeeded();
                 successor.run("admin", "nodes", "decommission", victim.name()).succeeded();
                 victim.node().close();
                 yield () -> cluster.remove(victim);

@@ -1,10 +1,10 @@
 package dev.anvil.cluster;
 
-import java.util.concurrent.atomic.AtomicLong;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -31,7 +31,9 @@ final class PauseMeter implements AutoCloseable {
     /** Waits until each node has served this many further rounds, and returns the longest pause since the last call. */
     Duration awaitRounds(int rounds) {
         clients.forEach(client -> client.remaining.set(rounds));
-        Waiting.until("the nodes serve reads and writes", JoinedCluster.LIMIT,
+        Waiting.until(
+                "the nodes serve reads and writes",
+                JoinedCluster.LIMIT,
                 () -> clients.stream().allMatch(client -> client.remaining.get() <= 0));
         return Duration.ofNanos(longestNanos.getAndSet(0));
     }

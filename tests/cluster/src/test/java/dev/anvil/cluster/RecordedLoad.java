@@ -3,7 +3,6 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.concurrent.ConcurrentHashMap;
 import dev.anvil.testkit.Suite;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -95,18 +95,20 @@ final class RecordedLoad implements AutoCloseable {
     private record Gateway(S3Client writer, S3Client reader, IamClient iam, SignedRequests requests) {
         static Gateway of(ClusterNode node) {
             IamClient iam = IamClient.builder()
-                .endpointOverride(node.s3Endpoint())
-                .region(Region.of(node.region()))
-                .credentialsProvider(node.keys().provider())
-                .httpClientBuilder(UrlConnectionHttpClient.builder())
-                .overrideConfiguration(c -> c.retryStrategy(DefaultRetryStrategy.doNotRetry()))
-                .build();
-return new Gateway(ClientWithoutRetries.of(node), node.client(), iam, new SignedRequests(node));
+                    .endpointOverride(node.s3Endpoint())
+                    .region(Region.of(node.region()))
+                    .credentialsProvider(node.keys().provider())
+                    .httpClientBuilder(UrlConnectionHttpClient.builder())
+                    .overrideConfiguration(c -> c.retryStrategy(DefaultRetryStrategy.doNotRetry()))
+                    .build();
+            return new Gateway(ClientWithoutRetries.of(node), node.client(), iam, new SignedRequests(node));
         }
 
         void close() {
-            try (writer; reader; iam) {
-                requests .close();
+            try (writer;
+                    reader;
+                    iam) {
+                requests.close();
             }
         }
     }
@@ -130,8 +132,8 @@ return new Gateway(ClientWithoutRetries.of(node), node.client(), iam, new Signed
         this.nodes = nodes;
         this.pause = pause;
         reader().createBucket(b -> b.bucket(VERSIONED));
-        reader().putBucketVersioning(
-                b -> b.bucket(VERSIONED).versioningConfiguration(v -> v.status(BucketVersioningStatus.ENABLED)));
+        reader().putBucketVersioning(b ->
+                b.bucket(VERSIONED).versioningConfiguration(v -> v.status(BucketVersioningStatus.ENABLED)));
         clients = IntStream.range(0, CLIENTS)
                 .mapToObj(i -> new Client("client-" + i, new Random(random.nextLong())))
                 .toList();
@@ -256,7 +258,7 @@ return new Gateway(ClientWithoutRetries.of(node), node.client(), iam, new Signed
                 try {
                     change(bucket + "-" + ++step);
                     acknowledged.incrementAndGet();
-LockSupport.parkNanos(pause.toNanos());
+                    LockSupport.parkNanos(pause.toNanos());
                 } catch (AwsServiceException | SdkClientException | UncheckedIOException | StatusRuntimeException e) {
                     if (e instanceof AwsServiceException refusal && refusal.statusCode() < 500) {
                         throw e;
@@ -311,8 +313,8 @@ LockSupport.parkNanos(pause.toNanos());
             object.change(
                     describe(content),
                     () -> writer().putObject(
-                            b -> b.bucket(bucket).key(object.name).serverSideEncryption(encryption),
-                            RequestBody.fromBytes(content)));
+                                    b -> b.bucket(bucket).key(object.name).serverSideEncryption(encryption),
+                                    RequestBody.fromBytes(content)));
         }
 
         private void delete(Fact object) {
@@ -351,7 +353,8 @@ LockSupport.parkNanos(pause.toNanos());
 
         private void createSnapshot(String name) {
             try {
-                SignedRequests.Response response = gateway().requests().call(bucket, "CreateSnapshot", Map.of("name", name));
+                SignedRequests.Response response =
+                        gateway().requests().call(bucket, "CreateSnapshot", Map.of("name", name));
                 if (response.status() >= 500) {
                     throw new IOException(response.text());
                 }
@@ -383,8 +386,11 @@ LockSupport.parkNanos(pause.toNanos());
 
         private void createUser(String name) {
             gateway().iam().createUser(b -> b.userName(name));
-            gateway().iam().putUserPolicy(b -> b.userName(name).policyName("read").policyDocument(READ_EVERYTHING));
-            AccessKey key = gateway().iam().createAccessKey(b -> b.userName(name)).accessKey();
+            gateway()
+                    .iam()
+                    .putUserPolicy(b -> b.userName(name).policyName("read").policyDocument(READ_EVERYTHING));
+            AccessKey key =
+                    gateway().iam().createAccessKey(b -> b.userName(name)).accessKey();
             Suite.Keys keys = new Suite.Keys(key.accessKeyId(), key.secretAccessKey());
             record(
                     "the versioning that the user " + name + " reads",
