@@ -23,6 +23,7 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -33,11 +34,15 @@ import org.jspecify.annotations.Nullable;
 public final class FailoverClient implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofMillis(2_500);
 
-    /** Tunnels have a connection of their own, so that a copy of the catalogue does not delay leases and votes. */
-    private record Link(ManagedChannel calls, ManagedChannel tunnels) {
+    /** A copy of the catalogue fills the buffers of its connection, and must delay neither leases nor statements. */
+    private record Link(ManagedChannel calls, ManagedChannel sessions, ManagedChannel replication) {
+        List<ManagedChannel> tunnels() {
+            return List.of(sessions, replication);
+        }
+
         void close() {
             calls.shutdownNow();
-            tunnels.shutdownNow();
+            tunnels().forEach(ManagedChannel::shutdownNow);
         }
     }
 
@@ -60,17 +65,24 @@ public final class FailoverClient implements AutoCloseable {
         try {
             MemberStatus answer = status(stub(address).exchangeStatus(message(own)));
             // The handshake should not be a part of the pause, if this node becomes the primary.
-            if (link.tunnels().getState(true) == ConnectivityState.TRANSIENT_FAILURE) {
-                link.tunnels().resetConnectBackoff();
+            prepare(link.sessions());
+            if (own.roster().lists(own.sender().id())) {
+                prepare(link.replication());
             }
             return answer;
         } catch (StatusRuntimeException e) {
             if (wasConnected && e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
                 // After a partition, TCP takes about as long again to resume. Later calls use new connections.
                 link.calls().enterIdle();
-                link.tunnels().enterIdle();
+                link.tunnels().forEach(ManagedChannel::enterIdle);
             }
             throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static void prepare(ManagedChannel channel) {
+        if (channel.getState(true) == ConnectivityState.TRANSIENT_FAILURE) {
+            channel.resetConnectBackoff();
         }
     }
 
@@ -92,7 +104,9 @@ public final class FailoverClient implements AutoCloseable {
     /** Does not wait. If the node refuses the connection or cannot be reached, the pipe ends. */
     public Pipe connect(String address, TunnelRequest request) {
         Responses responses = new Responses();
-        FailoverServiceGrpc.newStub(link(address).tunnels())
+        Link link = link(address);
+        boolean replicates = request.purpose() == TunnelRequest.Purpose.REPLICATION;
+        FailoverServiceGrpc.newStub(replicates ? link.replication() : link.sessions())
                 .connect(responses)
                 .onNext(TunnelMessage.newBuilder()
                         .setTarget(request.toMessage())
@@ -117,7 +131,7 @@ public final class FailoverClient implements AutoCloseable {
     private Link link(String address) {
         return links.computeIfAbsent(address, _ -> {
             HostPort node = HostPort.parse("the address of a node", address);
-            return new Link(channels.open(node), channels.openForData(node));
+            return new Link(channels.open(node), channels.openForData(node), channels.openForData(node));
         });
     }
 
